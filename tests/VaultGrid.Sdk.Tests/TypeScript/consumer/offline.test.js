@@ -5,6 +5,7 @@ import { test } from 'node:test';
 import { connect, VaultGridError, verifyWebhook } from '@vaultgrid/client';
 import { identityOf } from './lying-relay.js';
 import { builtInTokens } from './node_modules/@vaultgrid/client/dist/chains/tokens.js';
+import { tokenTransfersOf } from './node_modules/@vaultgrid/client/dist/events/verifier/evm-blocks.js';
 import { Authorities } from './node_modules/@vaultgrid/client/dist/tls/authorities.js';
 import { relayPath, roleOf } from './node_modules/@vaultgrid/client/dist/tls/certificates.js';
 import { Keys } from './node_modules/@vaultgrid/client/dist/verification/keys.js';
@@ -88,4 +89,15 @@ test('tokens and retriable codes are those of the grid', () => {
     assert.deepEqual(builtInTokens.toSorted(), facts.tokens.toSorted());
     for (const [code, isRetriable] of Object.entries(facts.codes))
         assert.equal(new VaultGridError(code, '').isRetriable, isRetriable, code);
+});
+
+test("the coin's log is no token, and keeps its place in the receipt", () => {
+    const [word, token] = [`0x${'5'.padStart(64, '0')}`, `0x${'a'.repeat(40)}`];
+    const topics = ['0xddf252ad1be2c89b69c2b068fc378daa952ba7f163c4a11628f55a4df523b3ef', word, word];
+    const loggers = ['0xffffFFFfFFffffffffffffffFfFFFfffFFFfFFfE', '0x000000000000000000000000000000000000800A', token];
+
+    const transfers = tokenTransfersOf({ transactionHash: word, logs: loggers.map((address) => ({ address, topics, data: word })) });
+
+    const found = transfers.map(({ contract, position }) => [contract, position]);
+    assert.deepEqual(found, [[token, 'log 2']]);
 });
