@@ -57,6 +57,25 @@ public sealed class GasMarginTests(AnvilFixture anvil) : EvmTest(anvil)
         Assert.Equal(limit, await LimitAsync(client, EvmCall.Transfer(Payer, Payee, Token, 5), estimate));
     }
 
+    [Theory, InlineData("0x9c40"), InlineData("0xdbba0"), InlineData(null)]
+    public async Task One_wrong_estimate_or_error_at_any_call_changes_no_margin(string? wrong)
+    {
+        const int Estimated = 6;
+        var client = await ThroughAsync(1, time: _time);
+        foreach (var place in Enumerable.Range(1, Estimated))
+        {
+            var asked = 0;
+            Nodes[0].On(Estimate, call => Interlocked.Increment(ref asked) == place ? ErrAsync(call) : call.AnswerAsync("0x493e0"));
+            _time.Advance(TimeSpan.FromMinutes(1));
+
+            Assert.Equal(315_000UL, await LimitAsync(client, EvmCall.Transfer(Payer, Payee, Token, 5), 40_000));
+            Assert.Equal(52_100UL, await LimitAsync(client, Call, 30_000));
+            Assert.Equal(Estimated + 1, asked);
+        }
+
+        Task ErrAsync(ProxiedCall call) => wrong is null ? call.FailAsync(-32000, "header not found") : call.AnswerAsync(wrong);
+    }
+
     [Theory, InlineData(12_000, 21_000), InlineData(21_000, 21_000), InlineData(21_001, 43_101), InlineData(204_600, 245_520)]
     public async Task Coin_for_an_account_without_code_gets_no_room_for_dear_state(ulong estimate, ulong limit)
     {

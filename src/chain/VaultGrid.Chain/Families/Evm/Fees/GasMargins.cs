@@ -60,7 +60,7 @@ internal sealed class GasMargins(EvmChain chain, TimeProvider time)
 
     private async Task<Outcome<Gas>> MeasureSlotAsync(EthereumAddress? from)
     {
-        var (empty, filled) = (chain.EstimateAsync(Storing(0)), chain.EstimateAsync(Storing(1)));
+        var (empty, filled) = (ConfirmedEstimateAsync(Storing(0)), ConfirmedEstimateAsync(Storing(1)));
         if (!(await chain.ForksAsync(CancellationToken.None)).Is(out var forks, out var refusal) && refusal.Code.IsRetriable())
             return refusal;
 
@@ -77,7 +77,19 @@ internal sealed class GasMargins(EvmChain chain, TimeProvider time)
     private Task<Outcome<Gas>> MeasureNewHolderAsync(EvmCall transfer, UInt256 amount)
     {
         var unused = new EthereumAddress(Hash256.Sha256(BitConverter.GetBytes(time.GetTimestamp())).AsSpan()[..EthereumAddress.Size]);
-        return chain.EstimateAsync(transfer with { Data = Erc20.Transfer(unused, amount) });
+        return ConfirmedEstimateAsync(transfer with { Data = Erc20.Transfer(unused, amount) });
+    }
+
+    // One wrong answer or passing error would price a whole batch. So two must agree, or else the middle one of three counts.
+    private async Task<Outcome<Gas>> ConfirmedEstimateAsync(EvmCall call)
+    {
+        var answers = await Task.WhenAll(chain.EstimateAsync(call), chain.EstimateAsync(call));
+        if (UnitsOf(answers[0]) == UnitsOf(answers[1]))
+            return answers[0];
+        var third = await chain.EstimateAsync(call);
+        return answers.Append(third).OrderBy(UnitsOf).ElementAt(1);
+
+        static ulong UnitsOf(Outcome<Gas> answer) => answer.Is(out var gas, out _) ? gas.Units : 0;
     }
 
     private Task<Outcome<Gas>> SharedAsync(EthereumAddress subject, Func<Task<Outcome<Gas>>> measure)
