@@ -101,6 +101,43 @@ public sealed class EvmExaminationTests : IDisposable
         Assert.Equal(Fitness.Ok, (await ExamineAsync()).Fitness);
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task No_single_answer_to_a_probe_changes_the_verdict(bool isError)
+    {
+        const int CallsBeforeProbes = 3;
+        await ExamineAsync();
+        foreach (var spoilt in Enumerable.Range(1, _nodes.Methods.Count).Skip(CallsBeforeProbes))
+        {
+            _nodes.Methods.Clear();
+            _nodes.Habit = _ => _nodes.Methods.Count == spoilt ? Spoilt() : null;
+
+            Assert.Equal((spoilt, Fitness.Ok), (spoilt, (await ExamineAsync()).Fitness));
+        }
+
+        HttpResponseMessage Spoilt() => isError ? HabitHandler.Error(-32000, "header not found") : HabitHandler.Result("0x7");
+    }
+
+    [Fact]
+    public async Task A_gateway_that_lacks_the_newest_block_of_a_quiet_chain_passes()
+    {
+        _chain.Mine(30);
+        _nodes.Habit = call =>
+            call.Method == "eth_getBlockByNumber" && $"{call.Parameters[0]}" == "0x40" ? HabitHandler.Result(null) : null;
+        var found = await ExamineAsync();
+
+        Assert.Equal((0x40UL, Fitness.Ok), (found.Nodes[0].Height, found.Fitness));
+    }
+
+    [Fact]
+    public async Task A_limit_that_only_optional_probes_reach_is_no_warning()
+    {
+        _nodes.Habit = call => call.Method == "eth_getBlockReceipts" ? new(HttpStatusCode.TooManyRequests) : null;
+
+        Assert.Equal(Fitness.Ok, (await ExamineAsync()).Fitness);
+    }
+
     [Fact]
     public async Task A_quiet_chain_passes_and_says_what_was_not_tested()
     {

@@ -47,8 +47,10 @@ public sealed class UnreadBlocksTests : IDisposable
 
         await ChecksNameAsync(user, node);
 
+        grid.Relay.Withhold("POST /wallet/chain-checks", RefusalCode.ChainUnavailable);
         var givenUp = await user.TryAsync($"vaultgrid wallet watch own --give-up-through {paid.BlockNumber}");
         Assert.Contains("given up: 1 of the unread blocks", givenUp.Error, StringComparison.Ordinal);
+        Assert.Contains("the blockchain nodes are being checked", givenUp.Error, StringComparison.Ordinal);
         await user.FindsAsync("deposits", "ok chain eip155:31337");
     }
 

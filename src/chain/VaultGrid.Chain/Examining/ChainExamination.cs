@@ -65,7 +65,7 @@ public enum ProbeResult
     /// <summary>It refused, or gave no answer.</summary>
     Missing,
 
-    /// <summary>Its answer was malformed, or contradicted its own blocks, at two tries.</summary>
+    /// <summary>Its answer was malformed, or contradicted its own blocks.</summary>
     Wrong,
 
     /// <summary>Nothing can be said, as when time ran out.</summary>

@@ -44,12 +44,21 @@ internal sealed class NodeExaminer<TTrial>(
         ulong? height = null;
         await FailureOfAsync(async () => height = await heads.HeightAsync(node), end);
 
-        return new(node.Name, await ProbeAsync(beginTrial(node, end), end)) { Height = height };
+        var attempts = await ProbeAsync(beginTrial(node, end), end);
+
+        // A sound node errs now and then, or replaces a block. Later probes build on earlier answers, so the whole trial is repeated.
+        if (attempts.Exists(attempt => attempt.MayBeChance) && attempts[^1].Failure is not { EndsTrial: true })
+        {
+            var repeated = await ProbeAsync(beginTrial(node, end), end);
+            attempts = attempts.ConvertAll(first => first.Or(repeated.Find(second => second.Need == first.Need)));
+        }
+
+        return new(node.Name, attempts.ConvertAll(attempt => attempt.Finding)) { Height = height };
     }
 
-    private async Task<List<NeedFinding>> ProbeAsync(TTrial trial, CancellationToken end)
+    private async Task<List<Attempt>> ProbeAsync(TTrial trial, CancellationToken end)
     {
-        var findings = new List<NeedFinding>();
+        var attempts = new List<Attempt>();
         Failure? failure = null;
         foreach (var probe in probes)
         {
@@ -57,19 +66,12 @@ internal sealed class NodeExaminer<TTrial>(
             if (applies is false)
                 continue;
             if (failure is not { EndsTrial: true })
-                failure = await ConfirmedFailureOfAsync(() => probe.Run(trial, probe.Need.Method), end);
+                failure = await FailureOfAsync(() => probe.Run(trial, probe.Need.Method), end);
             var need = applies is true ? probe.Need : probe.Need with { Weight = NeedWeight.Optional };
-            findings.Add(new(need, failure?.Result ?? ProbeResult.Works, failure?.Detail));
+            attempts.Add(new(need, failure));
         }
 
-        return findings;
-    }
-
-    // A sound node may answer wrongly once, while it adds a block.
-    private static async Task<Failure?> ConfirmedFailureOfAsync(Func<Task> attempt, CancellationToken end)
-    {
-        var failure = await FailureOfAsync(attempt, end);
-        return failure?.Result == ProbeResult.Wrong ? await FailureOfAsync(attempt, end) : failure;
+        return attempts;
     }
 
     private static async Task<Failure?> FailureOfAsync(Func<Task> attempt, CancellationToken end)
@@ -91,7 +93,7 @@ internal sealed class NodeExaminer<TTrial>(
         }
         catch (NodeException failure)
         {
-            return new(ProbeResult.Missing, failure.Message);
+            return new(ProbeResult.Missing, failure.Message, IsBan: failure.IsForbidden);
         }
         catch (OperationCanceledException)
         {
@@ -107,5 +109,19 @@ internal sealed class NodeExaminer<TTrial>(
         }
     }
 
-    private sealed record Failure(ProbeResult Result, string Detail, bool EndsTrial = false);
+    private sealed record Failure(ProbeResult Result, string Detail, bool EndsTrial = false, bool IsBan = false);
+
+    private sealed record Attempt(NodeNeed Need, Failure? Failure)
+    {
+        public NeedFinding Finding => new(Need, Failure?.Result ?? ProbeResult.Works, Failure?.Detail);
+
+        public bool MayBeChance => Finding.Fitness != Fitness.Ok && Failure is { IsBan: false };
+
+        /// <summary>What passed stands. For the rest, a second attempt decides if it came to a result.</summary>
+        public Attempt Or(Attempt? second)
+        {
+            var hasPassed = Finding.Result is ProbeResult.Works or ProbeResult.Answers;
+            return hasPassed || second is null or { Finding.Result: ProbeResult.Untried } ? this : second;
+        }
+    }
 }

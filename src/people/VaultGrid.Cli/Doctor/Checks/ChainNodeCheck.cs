@@ -29,6 +29,12 @@ internal static class ChainNodeCheck
             return [Finding.Ok(subject, spared.Length == 0 ? "has what the wallet needs" : $"the wallet does without {spared}")];
         }
 
+        if (node.Problem is null && node.Methods.All(method => method is { Status: ChainCheckText.Ok } or { Result: "untried" }))
+        {
+            var again = $"run 'vaultgrid chain check {check.Name}' when the node is less busy, or raise its RequestsPerSecond";
+            return ChainCheckText.Faults(node).Select(cause => Finding.Unchecked(subject, cause, again));
+        }
+
         // Other nodes may make up for this one.
         var verdict = (check.Status, node.Status) is (ChainCheckText.Failed, ChainCheckText.Failed) ? Verdict.Failed : Verdict.Warning;
         var wayOut = $"mend or replace the blockchain node, and run 'vaultgrid chain check {check.Name}'";

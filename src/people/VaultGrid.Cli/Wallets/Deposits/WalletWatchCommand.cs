@@ -40,16 +40,23 @@ internal sealed class WalletWatchCommand()
         }
 
         // Before the order, which a missing method may make fail.
-        await WarnOfNodesAsync(run, status.Chain);
+        await WarnOfNodesAsync(run, status.Chain, waits: !status.IsWatched);
         if (!status.IsWatched || order.RescanFrom is not null)
             status = await wallet.WatchAsync(account, order, run.Cancellation).OrEnd();
         return DepositText.Report(status);
     }
 
     // Scripts poll this command, so it takes a recent check. An older grid has none, and the watcher's state is shown all the same.
-    private static async Task WarnOfNodesAsync(Invocation run, string chain)
+    private static async Task WarnOfNodesAsync(Invocation run, string chain, bool waits)
     {
-        var answer = await run.Grid.Wallet.CheckChainAsync(new ChainCheckOrder { Chain = chain, Cached = true }, run.Cancellation);
+        // The grid waits two seconds at each call, and a check takes up to twenty.
+        const int MaxCalls = 11;
+        var order = new ChainCheckOrder { Chain = chain, Cached = true };
+        var answer = await run.Grid.Wallet.CheckChainAsync(order, run.Cancellation);
+        for (var calls = 1; waits && calls < MaxCalls && IsUnderWay(answer); calls++)
+            answer = await run.Grid.Wallet.CheckChainAsync(order, run.Cancellation);
+        if (IsUnderWay(answer))
+            run.Screen.Progress("the blockchain nodes are being checked; repeat this command to see whether they lack anything");
         if (!answer.Is(out var check, out _) || check.Status == ChainCheckText.Ok)
             return;
         foreach (var node in check.Nodes)
@@ -60,4 +67,6 @@ internal sealed class WalletWatchCommand()
 
         run.Screen.Progress($"that was found at {check.CheckedAt:u}; 'vaultgrid chain check {check.Name}' checks again");
     }
+
+    private static bool IsUnderWay(Outcome<ChainCheck> answer) => answer.Refusal?.Code == RefusalCode.ChainUnavailable;
 }

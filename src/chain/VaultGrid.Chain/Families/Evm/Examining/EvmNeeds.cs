@@ -50,6 +50,10 @@ public static class EvmNeeds
                 (trial, method) => trial.CallAtNumberAsync(method)
             )
             .Called($"without a recipient, {ByNumber}"),
+        Wanted("eth_gasPrice", "Orders are refused on a chain without a base fee, and where nothing else tells the tip.", (trial, method) =>
+            trial.ReadNumberAsync(method)
+        ),
+        // Only what is optional follows, so a slow node passes if it comes this far.
         Optional("eth_getBalance", NoHashes, (trial, _) => trial.Recent.ReadBalancesByHashAsync()).Called(ByHash),
         Optional("eth_call", NoHashes, (trial, _) => trial.Recent.CallByHashAsync()).Called(ByHash),
         Optional("eth_getBlockReceipts", "Each receipt is asked for by itself.", (trial, method) => trial.ReadReceiptsAsync(method)),
@@ -62,9 +66,6 @@ public static class EvmNeeds
             "eth_maxPriorityFeePerGas",
             "Where recent blocks show no tip, it is what eth_gasPrice exceeds the base fee by.",
             (trial, method) => trial.ReadNumberAsync(method)
-        ),
-        Wanted("eth_gasPrice", "Orders are refused on a chain without a base fee, and where nothing else tells the tip.", (trial, method) =>
-            trial.ReadNumberAsync(method)
         ),
         Optional("eth_syncing", "Only heights tell that the node is behind.", (trial, method) => trial.CallAsync(method)),
         Optional("eth_getProof", "Payments go on without proofs.", (trial, method) =>

@@ -21,11 +21,19 @@ internal sealed record SampleBlock(ulong Number, Hash256 Hash, Hash256 ParentHas
         foreach (var number in numbers.Take(MaxSearched))
         {
             end.ThrowIfCancellationRequested();
-            using var whole = await EvmChain.WholeBlockAsync(node, number);
-            var block = Of(whole.RootElement);
-            if (block.Spends.Count > 0)
-                return block;
-            first ??= block;
+            try
+            {
+                using var whole = await EvmChain.WholeBlockAsync(node, number);
+                var block = Of(whole.RootElement);
+                if (block.Spends.Count > 0)
+                    return block;
+                first ??= block;
+            }
+            catch (NodeException failure) when (first is not null && !failure.IsLimited)
+            {
+                // It has shown that it gives blocks. Behind a gateway it may lack the newest, and after a snapshot the older ones.
+                break;
+            }
         }
 
         return first ?? throw ProbeException.Lacks("block");
