@@ -24,6 +24,8 @@ internal sealed class World : IDisposable
     /// <summary>An enclave or a database has just done something that its caller doesn't know yet. Mishaps aim at such moments.</summary>
     public event Action? Acted;
 
+    public event Action? Ended;
+
     public Dice Dice { get; }
 
     public SimulatedClock Clock { get; }
@@ -63,6 +65,7 @@ internal sealed class World : IDisposable
     public void Dispose()
     {
         Clock.Stop();
+        Ended?.Invoke();
         Folder.Delete(recursive: true);
     }
 }

@@ -7,6 +7,8 @@ using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using Orleans.Configuration;
+using Orleans.Serialization.Cloning;
+using Orleans.Serialization.Session;
 using VaultGrid.Grains;
 using VaultGrid.Grains.Enclaves;
 using VaultGrid.Silo.Hosting;
@@ -19,7 +21,8 @@ internal sealed class SimulatedSilo(World world, SimulatedDatabase database, Fun
     : IEnclaveAttachments,
         IOutgoingGrainCallFilter
 {
-    private static readonly Type Watchdog = Type.GetType("Orleans.Runtime.Watchdog, Orleans.Runtime", throwOnError: true)!;
+    // Their meters, threads and real timers would keep a dead silo in memory, and Orleans collects the whole heap at each start.
+    private static readonly Type[] Roots = [typeof(IMeterFactory), OfOrleans("Watchdog"), OfOrleans("ActivationCollector")];
 
     public ProcessClock Clock { get; } = new(world.Clock);
 
@@ -39,9 +42,12 @@ internal sealed class SimulatedSilo(World world, SimulatedDatabase database, Fun
             services.OfType<DirectoryLease>().Single().Dispose();
             database.OnClosed();
 
-            // Meters and the threads of Orleans' watchdog would keep the whole silo in memory.
-            foreach (var root in (Type[])[typeof(IMeterFactory), Watchdog])
+            foreach (var root in Roots)
                 ((IDisposable)Host.Services.GetRequiredService(root)).Dispose();
+
+            // The loop's thread holds on to these. Until the world ends, somebody may still call a dead silo.
+            world.Ended += Host.Services.GetRequiredService<CopyContextPool>().Dispose;
+            world.Ended += Host.Services.GetRequiredService<SerializerSessionPool>().Dispose;
         });
     }
 
@@ -60,6 +66,8 @@ internal sealed class SimulatedSilo(World world, SimulatedDatabase database, Fun
         await context.Invoke();
     }
 
+    private static Type OfOrleans(string name) => Type.GetType($"Orleans.Runtime.{name}, Orleans.Runtime", throwOnError: true)!;
+
     private void AddSeams(IServiceCollection services) =>
         services
             .AddSingleton<TimeProvider>(Clock)
@@ -71,7 +79,8 @@ internal sealed class SimulatedSilo(World world, SimulatedDatabase database, Fun
             .AddSingleton<IHostLifetime, NoProcess>()
             .RemoveAll<ILoggerProvider>()
             .AddSingleton<ILoggerProvider>(new TraceLog(world, Clock))
-            // Orleans measures both in real time.
+            // Orleans measures these in real time.
+            .Configure<StatelessWorkerOptions>(workers => workers.RemoveIdleWorkers = false)
             .Configure<SiloMessagingOptions>(messaging => messaging.DropExpiredMessages = false)
             .Configure<SchedulingOptions>(scheduling => scheduling.ActivationSchedulingQuantum = TimeSpan.Zero);
 
