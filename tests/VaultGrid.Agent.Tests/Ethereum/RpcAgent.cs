@@ -73,6 +73,7 @@ internal sealed class RpcAgent : IAsyncDisposable
         var options = new EthereumOptions(new IPEndPoint(IPAddress.Loopback, 0), [new(_account.Key.ToString())])
         {
             Node = new NodeSettings { Url = new Uri(Node.Url, $"?key={ApiKey}") },
+            NodeTimeout = _http.Timeout,
         };
         EthereumFrontEnd.AddTo(_host, _core, change?.Invoke(options) ?? options);
         _url = new Uri((await _host.StartAsync(Cancel))[0].Address);

@@ -30,7 +30,9 @@ public sealed class SendingTests(AgentGrid grid)
     {
         var account = await TestAccount.OfCustodyAsync(grid, KeyCustody.Copied);
         account = inWallet ? await account.OpenInWalletAsync() : account;
-        await using var agent = await RpcAgent.StartAsync(account);
+
+        // A call that may wait has more than a minute: anvil computes for many seconds at its first blob.
+        await using var agent = await RpcAgent.StartAsync(account, wait: TimeSpan.FromMinutes(2));
         var accesses = JsonNode.Parse($$"""[{"address":"{{account.Payee}}","storageKeys":[]}]""");
         var delegation = JsonNode.Parse(
             $$"""[{"chainId":"0x7a69","address":"{{account.Payee}}","nonce":"0x0","yParity":"0x0","r":"0x1","s":"0x1"}]"""

@@ -108,7 +108,7 @@ public sealed class AgentCommandTests(AgentGrid grid)
         // In a copy of the CA directory: the other tests keep their Root.
         const string Script = """
             cp -r "$1/ca" ca
-            "$0" ca rotate ca root --out all --passphrase-file "$2"
+            "$0" ca rotate ca root --out all --passphrase-file "$2" --unsafe-fast-passphrase
             "$0" ca bundle ca --out both.pem
             mv both.pem authorities.pem
             """;

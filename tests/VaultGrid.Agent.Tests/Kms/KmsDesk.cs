@@ -30,7 +30,9 @@ internal sealed class KmsDesk(AgentGrid grid)
             var file = Path.Combine(grid.Folder, "kms-access-keys");
             if (!File.Exists(file))
                 File.WriteAllText(file, $"{AccessKey} {Secret}\n");
-            return ["--kms", "127.0.0.1:0", "--kms-access-keys", file];
+
+            // It lists again when it misses a key.
+            return ["--kms", "127.0.0.1:0", "--kms-access-keys", file, "--refresh", "5m"];
         }
     }
 

@@ -4,6 +4,7 @@ using Mono.Cecil.Cil;
 namespace VaultGrid.Agent.Tests.Pkcs11;
 
 /// <summary>The module as a guest in a C program (tests/independent/pkcs11/host.c).</summary>
+[Collection<TokenTurns>]
 public sealed class HostTests(AgentGrid grid)
 {
     [Fact]

@@ -6,6 +6,7 @@ using static VaultGrid.Agent.Tests.Pkcs11.LoadedModule;
 namespace VaultGrid.Agent.Tests.Pkcs11;
 
 /// <summary>A program keeps the module loaded while keys, approvals and the agent come and go.</summary>
+[Collection<TokenTurns>]
 public sealed class KeyLifeTests(AgentGrid grid)
 {
     private static readonly byte[] Digest = SHA256.HashData("release 17"u8);

@@ -6,6 +6,7 @@ using static VaultGrid.Agent.Tests.Pkcs11.LoadedModule;
 namespace VaultGrid.Agent.Tests.Pkcs11;
 
 /// <summary>Every mechanism through module, agent and grid. OpenSSL and libsodium judge the results.</summary>
+[Collection<TokenTurns>]
 public sealed class MechanismTests(AgentGrid grid) : IAsyncLifetime
 {
     private const CKM Eddsa = (CKM)0x1057;

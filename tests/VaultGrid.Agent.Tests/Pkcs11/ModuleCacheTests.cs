@@ -6,6 +6,7 @@ using static VaultGrid.Agent.Tests.Pkcs11.LoadedModule;
 namespace VaultGrid.Agent.Tests.Pkcs11;
 
 /// <summary>The module against a scripted agent, which counts requests and can answer wrongly.</summary>
+[Collection<TokenTurns>]
 public sealed class ModuleCacheTests(AgentGrid grid)
 {
     public static TheoryData<string> WrongAnswers =>

@@ -5,6 +5,7 @@ using VaultGrid.Pkcs11;
 namespace VaultGrid.Agent.Tests.Pkcs11;
 
 /// <summary>Requests that the module would never send, at the socket of the tests' own agent.</summary>
+[Collection<TokenTurns>]
 public sealed class SocketTests(AgentGrid grid)
 {
     [Theory]

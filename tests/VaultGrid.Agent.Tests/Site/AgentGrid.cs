@@ -43,6 +43,13 @@ public sealed partial class AgentGrid : IAsyncLifetime
             Chain = new LocalChainOptions(),
             OneCallerForMany = true,
             StepTimeout = TimeSpan.FromMinutes(3),
+
+            // Most keys sign once or twice.
+            Settings = new Dictionary<string, string>
+            {
+                ["VaultGrid:Grains:Sessions:Presign"] = "2",
+                ["VaultGrid:Grains:SharedKeys:Pool"] = "2",
+            },
         };
         Local = await LocalVaultGrid.BringUpAsync(options, null, TimeProvider.System, Cancel);
         Desk = Local.Ceremony.Client("desk", ClientClaims.Of(_claimed.Select(id => new DomainClaim(id, DomainOperations.All))).Value);

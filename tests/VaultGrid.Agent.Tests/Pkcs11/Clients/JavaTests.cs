@@ -1,5 +1,6 @@
 namespace VaultGrid.Agent.Tests.Pkcs11;
 
+[Collection<TokenTurns>]
 public sealed class JavaTests(AgentGrid grid)
 {
     private const string Script = """

@@ -1,5 +1,6 @@
 namespace VaultGrid.Agent.Tests.Pkcs11;
 
+[Collection<TokenTurns>]
 public sealed class NginxTests(AgentGrid grid)
 {
     // Each worker has its own socket (reuseport), and answers with its process id. Every connection makes a full handshake.

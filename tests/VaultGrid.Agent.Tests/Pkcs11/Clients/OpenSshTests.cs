@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 
 namespace VaultGrid.Agent.Tests.Pkcs11;
 
+[Collection<TokenTurns>]
 public sealed class OpenSshTests(AgentGrid grid)
 {
     // The server is the script's own. It reads no file of the user's, admits the one key, and runs one fixed command.

@@ -5,6 +5,7 @@ namespace VaultGrid.Agent.Tests.Pkcs11;
 
 /// <summary>The same commands of samples/VaultGrid.Signer against SoftHSM2 and against the vault.</summary>
 [SupportedOSPlatform("linux")]
+[Collection<TokenTurns>]
 public sealed class SampleTests(AgentGrid grid)
 {
     private const string Commands = """

@@ -3,6 +3,7 @@ using System.Security.Cryptography;
 namespace VaultGrid.Agent.Tests.Pkcs11;
 
 /// <summary>OpenSC's pkcs11-tool and GnuTLS's p11tool.</summary>
+[Collection<TokenTurns>]
 public sealed class ToolTests(AgentGrid grid)
 {
     [Fact]

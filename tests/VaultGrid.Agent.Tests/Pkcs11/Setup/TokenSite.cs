@@ -33,6 +33,12 @@ internal sealed class TokenSite
 
     public static Task<TokenSite> OfAsync(AgentGrid grid) => _only ??= CreateAsync(grid);
 
+    public static async ValueTask EndAsync()
+    {
+        if (_only is { IsCompletedSuccessfully: true } site)
+            await (await site).Agent.DisposeAsync();
+    }
+
     public static async Task<AgentKey> KeyAsync(AgentGrid grid, Task<KeyReference> created) =>
         await grid.Core.Keys.FindAsync((await created).ToString(), Cancel).Must();
 
@@ -69,7 +75,7 @@ internal sealed class TokenSite
                 grid,
                 grid.ShareAsync(grid.Permitting("p11-edwards", [SigningAlgorithm.Ed25519], "m"), KeyKind.Ed25519)
             ),
-            Agent = await grid.AgentAsync("--socket", socket),
+            Agent = await grid.StartAgentAsync("--socket", socket),
         };
         await site.Agent.WaitForLogAsync($"offering {site.Ed25519.Name}");
         return site;

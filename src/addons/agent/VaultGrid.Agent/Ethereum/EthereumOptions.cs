@@ -20,6 +20,9 @@ public sealed record EthereumOptions(IPEndPoint Address, IReadOnlyList<OfferedAc
 
     /// <summary>The most that a transaction may pay for gas, in wei, whoever priced it.</summary>
     public UInt256 MaxFee { get; init; } = DefaultMaxFee;
+
+    /// <summary>How long the node may take for one answer.</summary>
+    internal TimeSpan NodeTimeout { get; init; } = new ChainSettings().Timeout;
 }
 
 /// <summary>An account by its key.</summary>

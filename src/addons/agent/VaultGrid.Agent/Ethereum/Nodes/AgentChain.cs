@@ -17,7 +17,16 @@ internal sealed class AgentChain : IDisposable
     public AgentChain(ulong id, EthereumOptions options, TimeProvider time)
     {
         (Id, MaxFee) = (id, options.MaxFee);
-        _node = options.Node is { } node ? new EvmChain(new ChainSettings { ChainId = id, Nodes = [node] }, time) : null;
+        if (options.Node is { } node)
+            _node = new EvmChain(
+                new ChainSettings
+                {
+                    ChainId = id,
+                    Nodes = [node],
+                    Timeout = options.NodeTimeout,
+                },
+                time
+            );
         _fees = new(async () => Node.Is(out var client, out var refusal) ? await client.FeesAsync() : refusal, time);
     }
 
