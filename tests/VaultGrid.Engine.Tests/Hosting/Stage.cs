@@ -5,7 +5,7 @@ namespace VaultGrid.Engine.Tests.Hosting;
 /// <summary>Named points in time that grains and tests wait for and reach: tests say who goes first without sleeping.</summary>
 public sealed class Stage
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
 
     private readonly ConcurrentDictionary<string, TaskCompletionSource> _points = new();
     private readonly ConcurrentQueue<string> _diary = new();

@@ -49,20 +49,15 @@ public sealed class PlacementTests
         );
 
     // A silo learns of another's enclaves some moments after it has joined; until then there is no place.
-    private static Task<string> WhereAsync(TestSilo caller, string key) =>
-        Wait.ForAsync(
-            $"a place for {key}",
-            async () =>
+    private static Task<string> WhereAsync(TestSilo caller, string key) => Wait.ForAsync($"a place for {key}", async () =>
+        {
+            try
             {
-                try
-                {
-                    return await caller.Grains.GetGrain<IWhereGrain>(key).Where();
-                }
-                catch (OrleansException)
-                {
-                    return null;
-                }
-            },
-            TimeSpan.FromSeconds(10)
-        );
+                return await caller.Grains.GetGrain<IWhereGrain>(key).Where();
+            }
+            catch (OrleansException)
+            {
+                return null;
+            }
+        });
 }

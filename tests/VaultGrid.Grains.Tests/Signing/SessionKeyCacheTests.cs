@@ -32,7 +32,7 @@ public sealed class SessionKeyCacheTests
         Assert.Contains(saying, told.Refusal!.Detail, StringComparison.Ordinal);
     }
 
-    [Theory, InlineData(true), InlineData(false)]
+    [Theory, OnLoop, InlineData(true), InlineData(false)]
     public async Task Ceremony_ends_at_a_silo_that_still_knows_the_session_key_of_a_replaced_device(bool isRefresh)
     {
         await using var site = await VaultSite.StartClustersAsync(1, 3, null, ("VaultGrid:Grains:SharedKeys:TendEvery", "01:00:00"));

@@ -11,9 +11,14 @@ namespace VaultGrid.Grains.Tests;
 [AttributeUsage(AttributeTargets.Class | AttributeTargets.Method)]
 internal sealed class OnLoopAttribute : BeforeAfterTestAttribute, ITraitAttribute
 {
+    private const string Trait = "Runs";
+
     private static LoopLease? _running;
 
-    public IReadOnlyCollection<KeyValuePair<string, string>> GetTraits() => [new("Runs", "OnLoop")];
+    /// <summary>True on the loop, and in a test that was written for it.</summary>
+    public static bool Applies => Loop.IsOn || TestContext.Current.Test?.Traits.ContainsKey(Trait) is true;
+
+    public IReadOnlyCollection<KeyValuePair<string, string>> GetTraits() => [new(Trait, "OnLoop")];
 
     public override void Before(MethodInfo methodUnderTest, IXunitTest test)
     {

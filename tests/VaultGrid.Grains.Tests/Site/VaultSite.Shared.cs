@@ -6,7 +6,8 @@ namespace VaultGrid.Grains.Tests;
 /// <content>Keys that nodes generate together.</content>
 internal sealed partial class VaultSite
 {
-    public static readonly TimeSpan Patience = TimeSpan.FromSeconds(40);
+    /// <summary>Real time has room for a busy machine.</summary>
+    public static TimeSpan Patience => TimeSpan.FromSeconds(LoopLease.World is null ? 120 : 40);
 
     /// <summary>A request that nodes generate a key, four of them where it isn't said which, and the key's first policy.</summary>
     public (GenerateKeyRequest Request, KeyPolicy Policy) GenerateShared(string name, KeyKind kind, params NodeId[] holders)

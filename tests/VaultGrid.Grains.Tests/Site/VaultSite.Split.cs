@@ -17,9 +17,7 @@ internal sealed partial class VaultSite
         var settings = new Dictionary<string, string?>(_settings) { ["VaultGrid:Name"] = "far" };
         settings["VaultGrid:Storage:Kind"] = "sqlite";
         settings["VaultGrid:Storage:Directory"] = Path.Combine(_directory.FullName, "far");
-        settings.TryAdd("VaultGrid:Grains:CheckEvery", "01:00:00");
-        settings.TryAdd("VaultGrid:Grains:SafetyEvery", "01:00:00");
-        settings.TryAdd("VaultGrid:Health:Port", "0");
+        SiteDefaults.AddTo(settings);
         for (var i = 0; i < far.Count; i++)
         {
             settings[$"VaultGrid:Enclaves:{i}:Node"] = far[i].Node.ToString();

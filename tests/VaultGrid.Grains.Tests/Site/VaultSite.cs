@@ -145,11 +145,7 @@ internal sealed partial class VaultSite : IAsyncDisposable
         var settings = new Dictionary<string, string?>(_settings) { ["VaultGrid:Name"] = "test" };
         await ChooseStoreAsync(settings);
 
-        // Checks happen when a test asks for them, unless it says otherwise.
-        settings.TryAdd("VaultGrid:Grains:CheckEvery", "01:00:00");
-        settings.TryAdd("VaultGrid:Grains:SafetyEvery", "01:00:00");
-        settings.TryAdd("VaultGrid:Grains:Sessions:Presign", "2");
-        settings.TryAdd("VaultGrid:Health:Port", "0");
+        SiteDefaults.AddTo(settings);
         for (var i = 0; i < _attached.Count; i++)
         {
             settings[$"VaultGrid:Enclaves:{i}:Node"] = _attached[i].Node.ToString();
@@ -159,7 +155,9 @@ internal sealed partial class VaultSite : IAsyncDisposable
         if (LoopLease.World is { } world)
             _simulated = new SimulatedSilo(world, new SimulatedDatabase(world, SiloFolder), SimulatedAt);
         _silo = _simulated?.Build(settings, _order.Attach + Configure) ?? SiloHost.Build(null, settings, _order.Attach + Configure);
-        await _silo.StartAsync(Cancellation);
+
+        // The tests' token would keep a killed silo in memory.
+        await _silo.StartAsync(CancellationToken.None);
         await Grains
             .GetGrain<IGridGrain>(IGridGrain.Key)
             .AttachAsync(new AttachSilo("test", [.. _attached.Select(attached => attached.Node)]), Cancellation);

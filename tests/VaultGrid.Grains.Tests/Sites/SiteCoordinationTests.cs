@@ -73,7 +73,7 @@ public sealed class SiteCoordinationTests(TestSites sites) : IAsyncDisposable
             };
         sites.TakeDown(1);
         var left = sites[1].DoAsync(reshare);
-        await hasLeft.Task.WaitAsync(TimeSpan.FromSeconds(40), TestContext.Current.CancellationToken);
+        await hasLeft.Task.WaitAsync(VaultSite.Patience, TestContext.Current.CancellationToken);
 
         await sites.HoldsAsync(2, key, version: 2);
         await sites[3].DoAsync(sites.SignRequest(key, policy, sites.Nodes[1..]));

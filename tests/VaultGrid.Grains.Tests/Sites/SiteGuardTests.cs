@@ -289,7 +289,7 @@ public sealed class SiteGuardTests(TestSites sites) : IAsyncDisposable
         sites.Incoming(2).ToEnclave.Holds = (_, kind) =>
             kind == EnclaveCallKind.OpenSession && arrived.TrySetResult() ? released.Task : Task.CompletedTask;
         var bad = AskAsync(4, new OpenSessionCall(plan with { ShareVersion = 99 }, default, []));
-        await arrived.Task.WaitAsync(TimeSpan.FromSeconds(40), Cancellation);
+        await arrived.Task.WaitAsync(VaultSite.Patience, Cancellation);
         var good = AskAsync(4, new OpenSessionCall(plan, default, []));
         await Task.WhenAny(good, Task.Delay(300, Cancellation));
         released.SetResult();
@@ -405,7 +405,7 @@ public sealed class SiteGuardTests(TestSites sites) : IAsyncDisposable
         sites.Incoming(2).ToEnclave.Holds = (_, kind) =>
             kind == EnclaveCallKind.OpenCeremony && arrived.TrySetResult() ? released.Task : Task.CompletedTask;
         var rival = AskAsync(4, opening with { Plan = madeUp.ToBytes() });
-        await arrived.Task.WaitAsync(TimeSpan.FromSeconds(40), Cancellation);
+        await arrived.Task.WaitAsync(VaultSite.Patience, Cancellation);
 
         var opened = await AskAsync(3, opening);
         released.SetResult();

@@ -18,9 +18,7 @@ public sealed class SiteSchemeTests(TestSites sites) : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        var usual = new SharedKeyOptions();
-        foreach (var options in All.Select(site => sites.OptionsOf(site).SharedKeys))
-            (options.Grudge, options.StepTimeout, options.Deadline) = (usual.Grudge, usual.StepTimeout, usual.Deadline);
+        sites.OptionsOf(1).SharedKeys.Grudge = new SharedKeyOptions().Grudge;
         await sites.HealAsync();
     }
 
@@ -177,11 +175,6 @@ public sealed class SiteSchemeTests(TestSites sites) : IAsyncDisposable
             yield return _ => new Refusal(code, "so it says");
     }
 
-    private async Task<SiteKey> MakeAsync(string name, KeyKind kind)
-    {
-        // No use is repeated here, so a busy machine must not make honest holders silent.
-        foreach (var options in All.Select(site => sites.OptionsOf(site).SharedKeys))
-            (options.StepTimeout, options.Deadline) = (TimeSpan.FromSeconds(20), TimeSpan.FromSeconds(28));
-        return await SiteKey.OpenAsync(sites, (await sites.MakeKeyAsync($"{name}-{kind.Name()}", kind)).Key);
-    }
+    private async Task<SiteKey> MakeAsync(string name, KeyKind kind) =>
+        await SiteKey.OpenAsync(sites, (await sites.MakeKeyAsync($"{name}-{kind.Name()}", kind)).Key);
 }

@@ -62,8 +62,12 @@ public sealed class TestSites : IAsyncLifetime
     {
         _chainFolder = Directory.CreateTempSubdirectory("vg-sites-");
         Chain = await LocalChain.StartAsync(_chainFolder.FullName);
-        var chain = ChainConfiguration.Of("local", Chain.Settings()).Select(setting => (setting.Key, setting.Value));
-        await BeginAsync(4, haveOwnAdmins: true, [("VaultGrid:Grains:SharedKeys:Pool", "2"), .. chain]);
+        var settings = Chain.Settings();
+
+        // Accounts go on polling beside all later tests.
+        settings.PollInterval = TimeSpan.FromMilliseconds(250);
+        var chain = ChainConfiguration.Of("local", settings).Select(setting => (setting.Key, setting.Value));
+        await BeginAsync(4, haveOwnAdmins: true, [.. chain]);
     }
 
     /// <summary>A running site's settings, for a test to change and put back.</summary>

@@ -1,0 +1,29 @@
+namespace VaultGrid.Grains.Tests;
+
+/// <summary>The settings of a <see cref="VaultSite"/>'s silos, where a test names no others.</summary>
+internal static class SiteDefaults
+{
+    public static void AddTo(Dictionary<string, string?> settings)
+    {
+        settings.TryAdd("VaultGrid:Health:Port", "0");
+        Add("Sessions:Presign", "2");
+
+        // Checks happen when a test asks for them.
+        Add("CheckEvery", "01:00:00");
+        Add("SafetyEvery", "01:00:00");
+        if (OnLoopAttribute.Applies)
+            return;
+
+        Add("SharedKeys:Pool", "2");
+
+        // The most that is allowed: a busy machine must not make an enclave silent. Timeouts are tested on the loop.
+        Add("EnclaveTimeout", "00:00:25");
+        Add("StatusTimeout", "00:00:25");
+        Add("Sessions:StepTimeout", "00:00:25");
+        Add("Sessions:Deadline", "00:00:28");
+        Add("SharedKeys:StepTimeout", "00:00:25");
+        Add("SharedKeys:Deadline", "00:00:28");
+
+        void Add(string name, string value) => settings.TryAdd($"VaultGrid:Grains:{name}", value);
+    }
+}
