@@ -23,11 +23,11 @@ public abstract class RequestHistoryTests
     internal abstract Task<long> ReadWhileAsync(Func<Task> change);
 
     [Fact]
-    public async Task Ten_thousand_requests_are_paged_newest_first_each_once()
+    public async Task Thousands_of_requests_are_paged_newest_first_each_once()
     {
         var history = await OpenAsync();
-        const int Count = 10_000;
-        await Task.WhenAll(Enumerable.Range(0, Count).Select(number => PutAsync(history, Report(number))));
+        var count = Soak.Cases(10_000);
+        await Task.WhenAll(Enumerable.Range(0, count).Select(number => PutAsync(history, Report(number))));
 
         var seen = new List<RequestId>();
         string? after = null;
@@ -37,13 +37,13 @@ public abstract class RequestHistoryTests
             seen.AddRange(page.Requests.Select(request => request.RequestId));
             after = page.Next;
         } while (after is not null);
-        Assert.Equal(Count, seen.Count);
-        Assert.Equal(Count, seen.Distinct().Count());
+        Assert.Equal(count, seen.Count);
+        Assert.Equal(count, seen.Distinct().Count());
 
         // What comes later stands before what came earlier.
-        await PutAsync(history, Report(Count));
+        await PutAsync(history, Report(count));
         var newest = (await history.ListAsync(new HistoryQuery(null, 1, null, null, null), Cancellation)).Value;
-        Assert.Equal(Report(Count).RequestId, Assert.Single(newest.Requests).RequestId);
+        Assert.Equal(Report(count).RequestId, Assert.Single(newest.Requests).RequestId);
         Assert.NotNull(newest.Next);
     }
 

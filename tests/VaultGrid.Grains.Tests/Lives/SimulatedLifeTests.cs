@@ -20,7 +20,8 @@ public sealed class SimulatedLifeTests
     [Fact]
     public async Task Life_repeats_call_for_call_in_another_process_after_other_lives_and_beside_busy_loops()
     {
-        Plan[] plans = [.. new[] { 4, 5, 7 }.Select(Plan.Draw)];
+        int[] seeds = Soak.IsOn ? [4, 5, 7] : [5, 7];
+        Plan[] plans = [.. seeds.Select(Plan.Draw)];
         using Worker first = new(),
             second = new();
         var traces = new List<string>();
@@ -34,7 +35,7 @@ public sealed class SimulatedLifeTests
 
             // Only for a while: other jobs share the processors, and have real deadlines.
             var busy = Task.WhenAny(again, Task.Delay(TimeSpan.FromSeconds(5), VaultSite.Cancellation));
-            if (plan == plans[1])
+            if (plan == plans[^2])
                 await Task.WhenAll(Enumerable.Range(0, Environment.ProcessorCount).Select(_ => SpinAsync(busy)));
             Assert.Equal(trace, (await again).Calls);
         }

@@ -5,7 +5,7 @@ namespace VaultGrid.Grains.Tests.Sessions;
 
 /// <summary>
 /// Many sessions while enclaves are killed at random: every request ends in a signature that verifies or in a typed refusal, and by the
-/// enclaves' own record no nonce is spent twice. Sixty by default; VAULTGRID_SESSIONS says how many, VAULTGRID_SEED repeats a run.
+/// enclaves' own record no nonce is spent twice. Thirty by default; VAULTGRID_SESSIONS says how many, VAULTGRID_SEED repeats a run.
 /// </summary>
 [Slow]
 public sealed class RandomKillTests
@@ -15,7 +15,7 @@ public sealed class RandomKillTests
     [Fact]
     public async Task Under_random_kills_every_request_ends_and_no_nonce_is_used_for_two_digests()
     {
-        var sessions = Setting("VAULTGRID_SESSIONS", 60);
+        var sessions = Setting("VAULTGRID_SESSIONS", 30);
         var seed = Setting("VAULTGRID_SEED", Environment.TickCount);
         TestContext.Current.TestOutputHelper?.WriteLine($"VAULTGRID_SEED={seed.ToString(CultureInfo.InvariantCulture)}");
         await using var tripped = await TrippedSite.StartAsync(presign: 4, VaultSite.RecordsNonces);

@@ -36,9 +36,9 @@ public sealed class TwoGridsTests
         SignatureChecks.Verify(signed, Hash256.Sha256(BitConverter.GetBytes(1)));
 
         (await site.Grid.StartKeyAuditAsync(new ClusterId(1), new KeyAuditOrder(true), Cancellation)).Value.ToString();
-        KeyAuditStatus audit;
-        do audit = (await site.Grid.GetKeyAuditAsync(new ClusterId(1), Cancellation)).Value;
-        while (audit.Finished is null);
+        var audit = await Wait.ForAsync("the audit ends", async () =>
+            (await site.Grid.GetKeyAuditAsync(new ClusterId(1), Cancellation)).Value is { Finished: not null } ended ? ended : null
+        );
         var audited = Assert.Single(audit.Keys);
         Assert.Empty(audited.Failures);
         Assert.Equal(4, audited.Checks);

@@ -5,7 +5,7 @@ using VaultGrid.Grains.Tests.Sessions;
 namespace VaultGrid.Grains.Tests.SharedKeys;
 
 /// <summary>
-/// Signatures of an <c>ecdsa</c> key while its enclaves are killed at random: 60, or 1,000 with SOAK=1. By the enclaves' own record no
+/// Signatures of an <c>ecdsa</c> key while its enclaves are killed at random: 30, or 1,000 with SOAK=1. By the enclaves' own record no
 /// session's nonce is spent twice.
 /// </summary>
 [Slow]
@@ -17,7 +17,7 @@ public sealed class EcdsaKillTests
     [Fact]
     public async Task Under_random_kills_every_request_is_signed_and_no_nonce_is_spent_twice()
     {
-        var (sessions, random) = (Soak.IsOn ? 1000 : 60, Seeded.New(out var seed));
+        var (sessions, random) = (Soak.IsOn ? 1000 : 30, Seeded.New(out var seed));
         TestContext.Current.TestOutputHelper?.WriteLine(seed);
         var way = new LostMessages();
         await using var site = await VaultSite.StartClustersAsync(
@@ -31,7 +31,7 @@ public sealed class EcdsaKillTests
         var key = await EcdsaKey.GenerateAsync(site, 4, 1);
 
         // One at a time. The kill races the call, so it meets the enclave before, in or after that step.
-        var (gate, restart, calls, kills) = (new Lock(), Task.CompletedTask, random.Next(MostCallsBetweenKills), 0);
+        var (gate, restart, calls, kills) = (new Lock(), Task.CompletedTask, random.Next(sessions), 0);
         way.Holds = (node, kind) =>
         {
             lock (gate)

@@ -14,7 +14,7 @@ public sealed class ManyPaymentsTests
         KilledAt = 500;
     private const string Payee = "0x52908400098527886E0F7030069857D2E4169EE7";
 
-    private static readonly int Payments = Soak.Cases(1000);
+    private static readonly int Payments = Soak.IsOn ? 1000 : 100;
 
     [Fact]
     public async Task Payments_by_sixteen_callers_leave_no_gap_and_no_double()

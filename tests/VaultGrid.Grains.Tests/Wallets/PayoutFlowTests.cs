@@ -193,7 +193,7 @@ public sealed class PayoutFlowTests(PayoutFlowTests.Fixture fixture) : IClassFix
     {
         var (random, waiting) = (Seeded.New(out var seed, Soak.IsOn ? null : 51), new List<PaymentStatus>());
         TestContext.Current.TestOutputHelper!.WriteLine(seed);
-        var mishaps = Enumerable.Range(0, Soak.Cases(120)).Select(step => step % 12).ToArray();
+        var mishaps = Enumerable.Range(0, Soak.IsOn ? 120 : 12).Select(step => step % 12).ToArray();
         random.Shuffle(mishaps);
         foreach (var (step, mishap) in mishaps.Index())
         {

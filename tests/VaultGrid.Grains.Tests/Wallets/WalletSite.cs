@@ -20,7 +20,6 @@ public sealed class WalletTurns : ICollectionFixture<WalletSite>;
 /// <inheritdoc cref="WalletTurns"/>
 public sealed class WalletSite : IAsyncLifetime
 {
-    // Each account that a test leaves with an open payment goes on polling beside all later tests.
     private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(100);
 
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("vg-wallet-");
@@ -88,6 +87,7 @@ public sealed class WalletSite : IAsyncLifetime
             services =>
             {
                 Way.Attach(services);
+                AccountTimers.Attach(services);
                 services
                     .AddSingleton<ILoggerProvider>(UnlistedMoves)
                     .AddSingleton<FailingTables>()

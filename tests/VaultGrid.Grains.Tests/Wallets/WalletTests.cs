@@ -16,6 +16,7 @@ public abstract class WalletTests(WalletSite site) : IAsyncLifetime
     public ValueTask DisposeAsync()
     {
         site.Tables.IsDown = site.Tables.IsFlaky = false;
+        site.Site.Service<AccountTimers>().EndAll();
         GC.SuppressFinalize(this);
         Assert.Equal("", site.UnlistedMoves.Take());
         return default;

@@ -16,12 +16,10 @@ internal static class Manifests
         Rendered.GetOrAdd(source, _ => new(() => source == Chart ? ChartAsync() : KustomizeAsync(OverlayPath(source)))).Value;
 
     /// <summary>What is applied once, and outlives the rest.</summary>
-    public static async Task<IReadOnlyList<JsonObject>> KeptAsync(string source) =>
-        source == Chart
-            ? await ChartAsync("part=kept")
-            : await ValidAsync(
-                string.Join("---\n", Directory.GetFiles(Path.Combine(OverlayPath(source), "kept")).Select(File.ReadAllText))
-            );
+    public static Task<IReadOnlyList<JsonObject>> KeptAsync(string source) =>
+        Rendered
+            .GetOrAdd($"{source}/kept", _ => new(() => source == Chart ? ChartAsync("part=kept") : ValidAsync(KeptFiles(source))))
+            .Value;
 
     public static string OverlayPath(string overlay) => Repository.PathOf("k8s", "overlays", overlay);
 
@@ -62,6 +60,9 @@ internal static class Manifests
 
     public static void SkipWithoutTools() =>
         Assert.SkipUnless(Tool.Has("helm") && Tool.Has("kubectl"), "helm or kubectl is missing: see eng/setup");
+
+    private static string KeptFiles(string overlay) =>
+        string.Join("---\n", Directory.GetFiles(Path.Combine(OverlayPath(overlay), "kept")).Select(File.ReadAllText));
 
     private static async Task<IReadOnlyList<JsonObject>> ValidAsync(string text)
     {

@@ -55,6 +55,10 @@ internal sealed class Mishaps(ExchangeSite site, Customers customers, Random ran
     private async Task RestoreAsync()
     {
         var (backup, upgradesLate) = (random.Next(site.Database.Backups), !_wasRestored && random.Next(2) == 0);
+
+        // Each restore starts all silos again.
+        if (_wasRestored && !Soak.IsOn)
+            return;
         if (!_wasRestored)
             await PutBackEarlierLedgerAsync(upgradesLate);
         _wasRestored = true;

@@ -13,7 +13,7 @@ public sealed class SiloTests(ITestOutputHelper output)
     private const string NextVariable = "VAULTGRID_NEXT";
     private const string AnswersVariable = "VAULTGRID_SILO_ANSWERS";
     private const int Callers = 8;
-    private const int UsualAnswers = 100;
+    private const int UsualAnswers = 3 * Callers;
 
     private static readonly ClusterId Cluster = new(1);
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(60);

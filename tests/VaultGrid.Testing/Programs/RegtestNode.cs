@@ -47,6 +47,9 @@ public sealed class RegtestNode : IAsyncLifetime
             "-fallbackfee=0.0001",
             "-printtoconsole=0",
             "-mempoolreplacement=1",
+            // On regtest alone, a node checks its whole index after each block and its whole pool after each transaction.
+            "-checkblockindex=0",
+            "-checkmempool=0",
             // What Litecoin has beyond Bitcoin would begin at block 432.
             "-vbparams=mweb:9999999999:9999999999",
             .. Options,

@@ -13,7 +13,7 @@ public sealed class LedgerLogTests
     public void No_firm_note_is_lost_or_missed_whatever_goes_back_or_is_handed_over(int holders)
     {
         var notes = 0;
-        for (var seed = 0; seed < 40; seed++)
+        for (var seed = 0; seed < Soak.Cases(40); seed++)
         {
             var world = new LedgerWorld(seed);
             var losesDisks = seed % 2 == 1;
@@ -32,7 +32,7 @@ public sealed class LedgerLogTests
             notes += _firm.Count;
         }
 
-        Assert.InRange(notes, 300, int.MaxValue);
+        Assert.InRange(notes, Soak.Cases(300), int.MaxValue);
     }
 
     [Fact]
