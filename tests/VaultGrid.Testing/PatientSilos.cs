@@ -11,15 +11,19 @@ public sealed class PatientSilos
     [
         ("StatusTimeout", 25),
         ("EnclaveTimeout", 25),
-        ("Sessions__StepTimeout", 25),
-        ("Sessions__Deadline", 28),
-        ("SharedKeys__StepTimeout", 25),
-        ("SharedKeys__Deadline", 28),
+        ("Sessions:StepTimeout", 25),
+        ("Sessions:Deadline", 28),
+        ("SharedKeys:StepTimeout", 25),
+        ("SharedKeys:Deadline", 28),
     ];
 
     public PatientSilos()
     {
-        foreach (var (name, seconds) in Timeouts)
-            Environment.SetEnvironmentVariable($"VaultGrid__Grains__{name}", $"00:00:{seconds}");
+        foreach (var (name, value) in Settings)
+            Environment.SetEnvironmentVariable(name.Replace(":", "__", StringComparison.Ordinal), value);
     }
+
+    /// <summary>The same for one grid, in an assembly whose other tests pause processes.</summary>
+    public static IReadOnlyDictionary<string, string> Settings { get; } =
+        Timeouts.ToDictionary(timeout => $"VaultGrid:Grains:{timeout.Name}", timeout => $"00:00:{timeout.Seconds}");
 }

@@ -17,6 +17,7 @@ public sealed class AdapterGridTests
             new LocalGridOptions
             {
                 Inside = new SiloInside(),
+                Settings = PatientSilos.Settings,
                 Nodes = 2,
                 Adapter = adapter,
             },
@@ -50,6 +51,7 @@ public sealed class AdapterGridTests
             new LocalGridOptions
             {
                 Inside = new SiloInside(),
+                Settings = PatientSilos.Settings,
                 Nodes = 1,
                 Adapter = adapter,
             },

@@ -17,7 +17,7 @@ public sealed class RewrapTests
     public async Task A_thousand_Domains_are_re_wrapped_through_kills_of_silo_and_enclave_and_stay_readable()
     {
         await using var grid = await LocalVaultGrid.BringUpAsync(
-            new LocalGridOptions { StepTimeout = TimeSpan.FromMinutes(3) },
+            new LocalGridOptions { StepTimeout = TimeSpan.FromMinutes(3), Settings = PatientSilos.Settings },
             null,
             TimeProvider.System,
             Cancellation

@@ -15,14 +15,8 @@ internal static class SiteDefaults
             return;
 
         Add("SharedKeys:Pool", "2");
-
-        // The most that is allowed: a busy machine must not make an enclave silent. Timeouts are tested on the loop.
-        Add("EnclaveTimeout", "00:00:25");
-        Add("StatusTimeout", "00:00:25");
-        Add("Sessions:StepTimeout", "00:00:25");
-        Add("Sessions:Deadline", "00:00:28");
-        Add("SharedKeys:StepTimeout", "00:00:25");
-        Add("SharedKeys:Deadline", "00:00:28");
+        foreach (var (name, value) in PatientSilos.Settings)
+            settings.TryAdd(name, value);
 
         void Add(string name, string value) => settings.TryAdd($"VaultGrid:Grains:{name}", value);
     }

@@ -12,7 +12,7 @@ public class TrustGridFixture : IAsyncLifetime
 
     public IReadOnlyList<LocalOperator> Operators { get; private set; } = [];
 
-    protected virtual LocalGridOptions Options => new() { Inside = new SiloInside() };
+    protected virtual LocalGridOptions Options => new() { Inside = new SiloInside(), Settings = PatientSilos.Settings };
 
     public static NodeId Node(uint index) => new(new ClusterId(1), index);
 

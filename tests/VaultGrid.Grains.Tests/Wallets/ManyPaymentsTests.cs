@@ -30,6 +30,7 @@ public sealed class ManyPaymentsTests
             OneCallerForMany = true,
             Chain = new(),
             StepTimeout = TimeSpan.FromMinutes(3),
+            Settings = PatientSilos.Settings,
         };
         await using var grid = await LocalVaultGrid.BringUpAsync(options, null, TimeProvider.System, token);
         var (chain, wallet) = (grid.Chain!, grid.Client.Wallet);

@@ -310,7 +310,8 @@ public sealed class PayoutFlowTests(PayoutFlowTests.Fixture fixture) : IClassFix
     {
         public PayingGrid Grid { get; private set; } = null!;
 
-        public async ValueTask InitializeAsync() => Grid = await PayingGrid.BringUpAsync(new(), TestContext.Current.CancellationToken);
+        public async ValueTask InitializeAsync() =>
+            Grid = await PayingGrid.BringUpAsync(new() { Settings = PatientSilos.Settings }, TestContext.Current.CancellationToken);
 
         public ValueTask DisposeAsync() => Grid?.DisposeAsync() ?? default;
     }

@@ -15,6 +15,7 @@ public sealed class ResharedAccountTests
             Nodes = 3,
             Chain = new(),
             StepTimeout = TimeSpan.FromMinutes(3),
+            Settings = PatientSilos.Settings,
         };
         await using var grid = await LocalVaultGrid.BringUpAsync(options, null, TimeProvider.System, token);
         var (keys, name) = (grid.SharedKeys, KeyId.Parse("moving"));

@@ -59,6 +59,7 @@ public sealed class FaultyProviderTests(ITestOutputHelper output) : IAsyncLifeti
             Database = database.Connection,
             OneCallerForMany = true,
             StepTimeout = ExchangeSite.Patience,
+            Settings = PatientSilos.Settings,
         };
         options = chains.Aggregate(options, (all, chain) => all.WithChain(chain.Name, chain.Settings));
         _grid = Own(await LocalVaultGrid.BringUpAsync(options, null, TimeProvider.System, Token));

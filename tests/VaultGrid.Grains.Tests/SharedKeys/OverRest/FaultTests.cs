@@ -15,6 +15,7 @@ public sealed class FaultTests
             new LocalGridOptions
             {
                 Inside = new SiloInside(),
+                Settings = PatientSilos.Settings,
                 Clusters = 1,
                 Nodes = 4,
             },

@@ -20,6 +20,7 @@ public sealed class SharedGrid : IAsyncLifetime
             new LocalGridOptions
             {
                 Inside = new SiloInside(),
+                Settings = PatientSilos.Settings,
                 Clusters = 2,
                 Nodes = 4,
             },

@@ -37,6 +37,7 @@ public sealed class SweepSite : IAsyncLifetime
             OneCallerForMany = true,
             Chain = new(),
             StepTimeout = TimeSpan.FromMinutes(3),
+            Settings = PatientSilos.Settings,
         };
         if (Faucet.Node.IsInstalled)
             options = options.WithChain("regtest", bitcoin);
