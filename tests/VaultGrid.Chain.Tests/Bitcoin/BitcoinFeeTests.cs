@@ -53,6 +53,22 @@ public sealed class BitcoinFeeTests(BitcoinFeeTests.CheapNode node) : IClassFixt
         Assert.Equal((floor, floor), (fees.Rate.SatoshiPerKvB, fees.Increment.SatoshiPerKvB));
     }
 
+    [Fact]
+    public async Task One_node_of_three_that_hangs_holds_up_no_quote()
+    {
+        Faucet.Node.Need();
+        await using NodeProxy one = await WithIncrementAsync(1),
+            two = await WithIncrementAsync(1),
+            three = await NodeProxy.StartAsync(Faucet.Node.Url);
+        var released = new TaskCompletionSource();
+        three.On("getmempoolinfo", _ => released.Task);
+        var settings = Faucet.Settings(one, two, three);
+        settings.Timeout = TimeSpan.FromMinutes(5);
+        using var client = new BitcoinChain(settings);
+        await client.QuoteAsync().Value().WaitAsync(settings.Timeout / 2, TestContext.Current.CancellationToken);
+        released.SetResult();
+    }
+
     [Theory, InlineData(7, 5, 550), InlineData(8, 400, 110)]
     public async Task One_node_of_three_raises_the_increment_within_bounds_and_stops_no_cancellation(byte seed, int asked, ulong added)
     {

@@ -19,7 +19,8 @@ public sealed partial class BitcoinChain
     /// <summary>The rate to pay now, with the nodes' minimum and increment. Refused as <see cref="FeeRateAsync"/> is.</summary>
     public async Task<Outcome<FeeQuote>> QuoteAsync(Urgency urgency = Urgency.Normal, CancellationToken cancellationToken = default)
     {
-        var gathered = await _nodes.GatherAllAsync(node => QuoteOfAsync(node, urgency, needsEstimate: true), cancellationToken);
+        // Only a replacement needs the increment of every node, so a slow one holds up no order.
+        var gathered = await _nodes.GatherAsync(node => QuoteOfAsync(node, urgency, needsEstimate: true), cancellationToken);
         if (!gathered.Is(out var poll, out var refusal))
             return refusal;
         var fees = Agreed(poll);
