@@ -101,6 +101,20 @@ public sealed class DifferingPoolTests : IDisposable
     }
 
     [Fact]
+    public async Task A_block_between_two_questions_counts_no_coin_beside_its_change()
+    {
+        var outside = await SendAsync(_mining, await PaymentAsync());
+        Assert.Single((await _mining.CoinsAsync(_wallet.Account, []).Value()).Contested);
+        _chain.Nodes[0].Called += method =>
+        {
+            if (method == "getbestblockhash" && _chain.Waiting.Count > 0)
+                _chain.Mine();
+        };
+        var found = await _mining.CoinsAsync(_wallet.Account, []).Value();
+        Assert.Equal(outside.Id, Assert.Single(found.Coins).Outpoint.Transaction);
+    }
+
+    [Fact]
     public async Task Nodes_that_refuse_for_different_reasons_are_not_silent()
     {
         var prepared = await PaymentAsync();

@@ -46,7 +46,11 @@ internal sealed partial class BitcoinMethods
         var after = chain.Blocks.FirstOrDefault(block => block.Hash.ToString() == since)?.Height;
         if (after is null && since.Length > 0)
             throw BitcoinErrors.NotFound("Block not found");
-        return new() { ["transactions"] = wallet.Spends().Where(entry => !(Head.Ledger.HeightOf(entry.Id) <= after)).ToJsonArray(Sent) };
+        return new() { ["transactions"] = wallet.Spends().Where(IsRecent).ToJsonArray(Sent) };
+
+        // A transaction that was ruled out is as old as its rival's block.
+        bool IsRecent(BitcoinEntry entry) =>
+            after is not { } height || Math.Abs(wallet.Confirmations(entry, Head)) <= Math.Max(0, Head.Height - height);
 
         JsonObject Sent(BitcoinEntry entry) =>
             new()

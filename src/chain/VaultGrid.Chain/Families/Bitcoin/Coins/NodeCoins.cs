@@ -45,11 +45,12 @@ internal sealed class NodeCoins(RpcNode node)
 
     private static IEnumerable<Outpoint> InputsOf(OwnSpend spend) => spend.Transaction?.Inputs.Select(input => input.Spends) ?? [];
 
-    // Null where a block came in between and took a coin, whose change would be missing.
+    // Null where a block came in between and took a coin, whose change would be missing or counted beside it.
     private async Task<CoinView?> ReadAtAsync(TipAnswers answers, WatchedAccount account, IReadOnlyList<OwnSpend> own)
     {
         var listed = await ListAsync(account);
-        var unmined = await SpendsAfterAsync(account, answers.Tip);
+        if (await SpendsAfterAsync(account, answers.Tip) is not { } unmined)
+            return null;
         var ownById = own.DistinctBy(spend => spend.Id).ToDictionary(spend => spend.Id);
         var hidden = own.Where(spend => !spend.IsMined || unmined.Contains(spend.Id)).SelectMany(InputsOf).ToList();
         var pooled = new List<Outpoint>();
@@ -83,7 +84,8 @@ internal sealed class NodeCoins(RpcNode node)
 
     private async Task<string> TipAsync() => (await node.CallAsync("getbestblockhash")).Text();
 
-    private async Task<HashSet<TransactionId>> SpendsAfterAsync(WatchedAccount account, string block)
+    // Null where a later block has one of them.
+    private async Task<HashSet<TransactionId>?> SpendsAfterAsync(WatchedAccount account, string block)
     {
         const bool WithWatchOnly = true,
             WithRemoved = false,
@@ -92,12 +94,10 @@ internal sealed class NodeCoins(RpcNode node)
         try
         {
             var listed = await account.CallAsync(node, "listsinceblock", [block, 1, WithWatchOnly, .. options]);
-            return
-            [
-                .. from entry in listed.GetProperty("transactions").EnumerateArray()
-                where entry.Text("category") == "send"
-                select entry.Id("txid"),
-            ];
+            var spends = listed.GetProperty("transactions").EnumerateArray().Where(entry => entry.Text("category") == "send").ToList();
+            if (spends.Exists(entry => entry.GetProperty("confirmations").GetInt64() > 0))
+                return null;
+            return [.. spends.Select(entry => entry.Id("txid"))];
         }
         catch (NodeException failure) when (failure.Error?.Code == CoreErrors.WrongUsage && options.Length > 0)
         {
