@@ -345,6 +345,21 @@ public sealed class BitcoinPaymentTests(WalletSite site) : WalletTests(site)
         await account.UntilAsync("orphan", Final);
     }
 
+    [Fact]
+    public async Task No_order_spends_the_change_of_a_payment_that_is_too_cheap_for_the_pools()
+    {
+        var account = await OpenAsync(opening => opening with { Path = "m/84'/1'/174'" }, coins: 1);
+        Site.BitcoinNode.Fail("sendrawtransaction", -26, "txn-already-in-mempool");
+        await account.PayAsync(account.Order("cheap", "0.25"), Sent);
+        var next = account.Order("next", "0.1");
+        Assert.Null((await Site.Wallet.PreviewAsync(account.Name, next, Cancellation)).Refusal);
+
+        Site.BitcoinNode.Lie("getmempoolinfo", _ => new JsonObject { ["mempoolminfee"] = 0.004m });
+        Assert.Equal(RefusalCode.ChainFunds, (await Site.Wallet.PreviewAsync(account.Name, next, Cancellation)).Refusal?.Code);
+        Site.BitcoinNode.Reset();
+        await account.UntilAsync("cheap", Final);
+    }
+
     private static byte[] Sign(TestWallet own, PaymentStatus payment)
     {
         var psbt = Psbt.Parse(payment.Unsigned!.Value.Span).Value;

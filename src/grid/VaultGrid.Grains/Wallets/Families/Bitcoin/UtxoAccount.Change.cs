@@ -72,6 +72,13 @@ internal sealed partial class UtxoAccount
         ];
     }
 
+    // Only a replacement gets such a payment back into the pools, and a child would forbid that.
+    private IEnumerable<Outpoint> PricedOutChange(AccountCoins found, FeeRate minimum) =>
+        from coin in found.Coins.Except(found.Listed)
+        where coin.Confirmations == 0
+        where Chains.MakerOf(coin.Outpoint)?.LastSigned() is { Raw.IsEmpty: false } parent && PaysLess(parent, minimum)
+        select coin.Outpoint;
+
     // A replacement may have been stored while the nodes were asked.
     private bool HasLostParent(IEnumerable<Outpoint> inputs, IReadOnlyList<WaitingParent> parents)
     {

@@ -28,6 +28,7 @@ internal sealed partial class UtxoAccount
     // A transfer of deposits brings its own coins.
     private async Task<Outcome<(IReadOnlyList<Coin> Coins, HashSet<Outpoint> Barred)>> OfferedAsync(
         Transfer transfer,
+        FeeRate minimum,
         CancellationToken cancellationToken
     )
     {
@@ -37,7 +38,7 @@ internal sealed partial class UtxoAccount
             return refusal;
         if (!(await HeldAsync(found.Coins, transfer.Returns, cancellationToken)).Is(out var barred, out refusal))
             return refusal;
-        barred.UnionWith(found.Contested);
+        barred.UnionWith(found.Contested.Concat(PricedOutChange(found, minimum)));
         return (found.Coins, barred);
     }
 

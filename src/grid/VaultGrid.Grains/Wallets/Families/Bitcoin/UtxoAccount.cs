@@ -75,7 +75,7 @@ internal sealed partial class UtxoAccount(
         if (!(await chain.QuoteAsync(cancellationToken: cancellationToken)).Is(out var fees, out var refusal))
             return refusal;
 
-        if (!(await OfferedAsync(transfer, cancellationToken)).Is(out var offered, out refusal))
+        if (!(await OfferedAsync(transfer, fees.Minimum, cancellationToken)).Is(out var offered, out refusal))
             return refusal;
 
         // A replacement's request carries the approved PSBT, which bounds its size.
