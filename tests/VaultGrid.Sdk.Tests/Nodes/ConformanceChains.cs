@@ -14,10 +14,10 @@ public sealed class ConformanceChains : IAsyncDisposable
     public async Task OpenAsync()
     {
         if (Setting("EVM") is { } evm)
-            Evm = Keep(await DevelopmentChain.OpenAsync(NodeAt(evm)));
-        else if (Setting("BITCOIN") is { } bitcoin)
-            Bitcoin = await RegtestChain.OpenAsync(NodeAt(bitcoin));
-        else
+            Evm = Keep(await DevelopmentChain.OpenAsync(new NodeRpc(new Uri(evm))));
+        if (Setting("BITCOIN") is { } bitcoin)
+            Bitcoin = await RegtestChain.OpenAsync(new NodeRpc(new Uri(bitcoin), Setting("CREDENTIALS")));
+        if (Evm is null && Bitcoin is null)
             await StartNodesAsync();
     }
 
@@ -29,8 +29,6 @@ public sealed class ConformanceChains : IAsyncDisposable
 
     private static string? Setting(string name) =>
         Environment.GetEnvironmentVariable($"VAULTGRID_CONFORMANCE_{name}") is { Length: > 0 } value ? value : null;
-
-    private static NodeRpc NodeAt(string url) => new(new Uri(url), Setting("CREDENTIALS"));
 
     private async Task StartNodesAsync()
     {
