@@ -28,16 +28,22 @@ internal sealed partial class WalletBridgeGrain(BridgeAdmission admission, IWall
 
     public Task<Answer<WalletAccount>> OpenAsync(OpenAccount command, CancellationToken cancellationToken) =>
         admission.RunAsync<WalletAccount>(Door, async () =>
-            await new AccountOpener(GrainFactory, store, chains).OpenAsync(command, cancellationToken)
+            (await new AccountOpener(GrainFactory, store, chains).OpenAsync(command, cancellationToken)).Then<WalletAccount>(opened =>
+                opened.Shown()
+            )
         );
 
     public Task<Answer<WalletPage<WalletAccount>>> ListAccountsAsync(string? after, int limit, CancellationToken cancellationToken) =>
         admission.RunAsync<WalletPage<WalletAccount>>(Door, async () =>
-            WalletPages.Cut(await store.ListAccountsAsync(after ?? "", limit + 1, cancellationToken), limit, account => account.Name)
+            WalletPages.Cut(
+                [.. (await store.ListAccountsAsync(after ?? "", limit + 1, cancellationToken)).Select(ShownAccounts.Shown)],
+                limit,
+                account => account.Name
+            )
         );
 
     public Task<Answer<WalletAccount>> GetAccountAsync(string account, CancellationToken cancellationToken) =>
-        ReadAsync(account, found => Task.FromResult<Answer<WalletAccount>>(found), cancellationToken);
+        ReadAsync(account, found => Task.FromResult<Answer<WalletAccount>>(found.Shown()), cancellationToken);
 
     public Task<Answer<LedgersReport>> GetLedgersAsync(CancellationToken cancellationToken) =>
         admission.RunAsync<LedgersReport>(Door, async () => await Ledgers.GetAsync(fresh: true, cancellationToken));
@@ -136,7 +142,7 @@ internal sealed partial class WalletBridgeGrain(BridgeAdmission admission, IWall
     ) => EnterAsync(account, null, grain => grain.ListStrangersAsync(after, limit, cancellationToken));
 
     public Task<Answer<WalletAccount>> AdoptAsync(string account, Adopt command, string caller, CancellationToken cancellationToken) =>
-        EnterAsync(account, command.Id, grain => grain.AdoptAsync(command, caller, cancellationToken));
+        EnterAsync(account, command.Id, grain => grain.AdoptAsync(command, caller, cancellationToken)).ShownAsync();
 
     public Task<Answer<Payment>> PreviewAsync(string account, OrderPayment order, CancellationToken cancellationToken) =>
         EnterAsync(account, order.Id, grain => grain.PreviewAsync(order, cancellationToken));
@@ -151,7 +157,7 @@ internal sealed partial class WalletBridgeGrain(BridgeAdmission admission, IWall
         EnterAsync(account, command.Id, grain => grain.ReplaceAsync(command, cancellationToken));
 
     public Task<Answer<WalletAccount>> RepairAsync(string account, CancellationToken cancellationToken) =>
-        EnterAsync(account, null, grain => grain.RepairAsync(cancellationToken));
+        EnterAsync(account, null, grain => grain.RepairAsync(cancellationToken)).ShownAsync();
 
     public Task<Answer<WalletRepairReport>> RepairAllAsync(bool acceptsLacks, CancellationToken cancellationToken) =>
         admission.RunAsync(Door, () => GrainFactory.Ledgers().RepairAsync(acceptsLacks, cancellationToken));

@@ -388,6 +388,18 @@ public sealed class RestoredDatabaseTests(WalletSite site) : IClassFixture<Walle
         Assert.Contains(hash, (await account.UntilAsync("WD-1", Final)).Transactions.Select(sent => sent.Hash));
     }
 
+    [Fact]
+    public async Task The_key_of_the_seals_stays_in_the_silos()
+    {
+        var account = await site.OpenAsync();
+        var bridge = site.Site.Grains.GetGrain<IWalletBridgeGrain>(IGridGrain.Key);
+
+        Assert.NotEmpty((await site.Site.Service<IWalletStore>().FindAccountAsync(account.Name, Cancellation))!.Ledger!.SealKeys);
+        Assert.Null((await bridge.GetAccountAsync(account.Name, Cancellation)).Value!.Ledger);
+        Assert.Null((await bridge.RepairAsync(account.Name, Cancellation)).Value!.Ledger);
+        Assert.All((await bridge.ListAccountsAsync(null, 10, Cancellation)).Value!.Items, listed => Assert.Null(listed.Ledger));
+    }
+
     private static async Task<List<string>> EndsAsync(TestAccount account) =>
         [
             .. (await account.EventsAsync())

@@ -192,9 +192,9 @@ internal sealed class LedgerKeeper(
         var lack = log.Exists ? (await log.ReadAsync()).Refusal : await BeginAsync(log);
         if (lack == LedgerWords.Overtaken || !row.Has(log.Draft))
             return LedgerWords.Overtaken;
+        await log.BelieveAsync();
         if (lack is not null)
         {
-            await log.BelieveAsync();
             if (await SurvivorsAsync(log) is not [_, ..] survivors)
                 return new Refusal(
                     RefusalCode.GridUnavailable,

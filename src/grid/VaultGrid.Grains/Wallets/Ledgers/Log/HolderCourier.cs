@@ -25,6 +25,8 @@ internal sealed class HolderCourier(ILedgerHome home, LedgerDraft draft, NoteTre
     /// <summary>The nodes whose records need no seal, by a person's word.</summary>
     public ImmutableArray<NodeId> Believed { get; set; } = [];
 
+    private LaterSeals Later => field ??= new(home, draft, _seals);
+
     public HolderRound Visit(IEnumerable<NodeId> nodes) => new([.. nodes.Select(node => (node, VisitsOf(node).AskAsync()))]);
 
     private SingleFlight<Outcome<HolderFile>> VisitsOf(NodeId node) =>
@@ -111,12 +113,13 @@ internal sealed class HolderCourier(ILedgerHome home, LedgerDraft draft, NoteTre
 
         // A seal vouches for the notes before it too, since its writer had taken them.
         var isBelieved = shown.Exists(one => !one.IsSealed) && await IsBelievedAsync(node);
-        if (!isBelieved && shown.FindLast(one => one.IsSealed || IsNote(one)) is { IsSealed: false })
+        var endsUnsealed = shown.FindLast(one => one.IsSealed || IsNote(one)) is { IsSealed: false };
+        if (!isBelieved && endsUnsealed && !await Later.VouchForAsync(next, page.End))
             return Doubt(node);
 
         _answering.Add(node);
         foreach (var filed in shown.Where(one => isBelieved || one.IsSealed || IsNote(one)))
-            Learn(filed.Record);
+            Learn(filed);
         next = next with { IsDoubted = false };
         if (next != file)
             draft.State = draft.State.With(next);
@@ -138,8 +141,10 @@ internal sealed class HolderCourier(ILedgerHome home, LedgerDraft draft, NoteTre
         return Unsealed;
     }
 
-    private void Learn(LedgerRecord record)
+    private void Learn(FiledRecord filed)
     {
+        var record = filed.Record;
+
         // Another writer may have drawn the very same term. Only claims that are known to be one's own are counted.
         if (record.Kind == LedgerRecordKind.Claim && Delivery is { Through: null } claiming && claiming.Term == record.Value)
             Delivery = null;
@@ -150,6 +155,10 @@ internal sealed class HolderCourier(ILedgerHome home, LedgerDraft draft, NoteTre
         if (record.Place.IsAfter(draft.State.Tip))
             draft.State = draft.State with { IsBehind = true };
         draft.Add(record);
+
+        // Every seated file has a piece of this key. Some may lack that of a founder who lost a race.
+        if (record.Place == draft.State.Tip && filed.Key is { } key)
+            _seals.Prefer(key);
     }
 }
 

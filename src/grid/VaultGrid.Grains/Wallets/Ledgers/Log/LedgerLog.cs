@@ -80,15 +80,22 @@ internal sealed class LedgerLog
             files.Exists(file => file.Node == node) || round.RefusalOf(node)?.Code == RefusalCode.InputUnsupported;
     }
 
-    /// <summary>Takes doubted files as they are, unless the database has the ledger's key and so knows better.</summary>
+    /// <summary>
+    /// Takes doubted files as they are: all where no seated file is left, and else those of holders that a founding did without.
+    /// </summary>
     public async Task BelieveAsync()
     {
-        if (Exists && !Draft.State.SealKeys.IsEmpty)
+        if (Doubted.IsEmpty)
             return;
-        _courier.Believed = Doubted;
+        var seats = (await Tree.RostersAtAsync(Tip)).SelectMany(roster => roster.Seats).Where(seat => seat.Label != 0).ToList();
+        var seated = seats.Select(seat => seat.Node).Distinct().ToList();
+        var round = _courier.Visit(seated);
+        var isAnyLeft = await round.UntilAsync(files => files.Exists(file => seats.Exists(seat => IsIn(seat, file))));
+        var holders = await _home.HoldersAsync();
+        _courier.Believed = isAnyLeft && !Draft.State.SealKeys.IsEmpty ? [.. Doubted.Intersect(holders).Except(seated)] : Doubted;
         try
         {
-            await _courier.Visit(Doubted).All;
+            await _courier.Visit(_courier.Believed).All;
         }
         finally
         {

@@ -20,6 +20,8 @@ internal static class LedgerRules
     public static bool IsFirm(NotePlace note, ImmutableArray<Roster> rosters, IReadOnlyList<HolderFile> answered) =>
         HasMajority(rosters, answered, file => file.Tip == note && file.Term == note.Term);
 
+    public static bool IsIn(RosterSeat seat, HolderFile file) => seat.Label != 0 && (seat.Node, seat.Label) == (file.Node, file.Label);
+
     public static bool IsMost(int some, int all) => 2 * some > all;
 
     /// <summary>One of one or two holders may be all that is left of a ledger, and nobody else could give its key back.</summary>
@@ -89,6 +91,4 @@ internal static class LedgerRules
         var gone = roster.Seats.Count(seat => answered.Any(file => file.Node == seat.Node && !IsIn(seat, file)));
         return IsMost(counted, roster.Seats.Length) || (counted == gone && counted + gone == roster.Seats.Length);
     }
-
-    private static bool IsIn(RosterSeat seat, HolderFile file) => seat.Label != 0 && (seat.Node, seat.Label) == (file.Node, file.Label);
 }

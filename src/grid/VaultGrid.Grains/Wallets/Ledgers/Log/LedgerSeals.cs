@@ -29,6 +29,13 @@ internal sealed class LedgerSeals(LedgerDraft draft)
         return SealKeys.PieceOf(Keys[0], node);
     }
 
+    /// <summary>Seals with this key from now on.</summary>
+    public void Prefer(Hash256 key)
+    {
+        if (Keys[0] != key)
+            draft.State = draft.State with { SealKeys = [key, .. Keys.Remove(key)] };
+    }
+
     /// <summary>These records as they are to follow the known end of a file.</summary>
     public IEnumerable<FiledRecord> Seal(HolderFile file, IEnumerable<LedgerRecord> records)
     {
@@ -37,7 +44,7 @@ internal sealed class LedgerSeals(LedgerDraft draft)
         {
             byte[] stored = [.. record.Bytes.Span, .. SealOf(Keys[0], file.Node, at, record)];
             at = at.After(stored);
-            yield return new(record, stored, at, IsSealed: true);
+            yield return new(record, stored, at, Keys[0]);
         }
     }
 
@@ -53,9 +60,11 @@ internal sealed class LedgerSeals(LedgerDraft draft)
         foreach (var (record, stored) in records.Zip(page))
         {
             var seal = stored[^SealLength..];
-            var isSealed = Keys.Any(key => CryptographicOperations.FixedTimeEquals(SealOf(key, file.Node, at, record), seal.Span));
+            var sealer = Keys.Where(key => CryptographicOperations.FixedTimeEquals(SealOf(key, file.Node, at, record), seal.Span))
+                .Cast<Hash256?>()
+                .FirstOrDefault();
             at = at.After(stored.Span);
-            shown.Add(new(record, stored, at, isSealed));
+            shown.Add(new(record, stored, at, sealer));
         }
 
         return shown;
@@ -80,5 +89,10 @@ internal sealed class LedgerSeals(LedgerDraft draft)
 /// <param name="Record">What it says.</param>
 /// <param name="Stored">Its bytes and its seal.</param>
 /// <param name="End">The position behind it.</param>
-/// <param name="IsSealed">True where a wallet is known to have written it there.</param>
-internal sealed record FiledRecord(LedgerRecord Record, ReadOnlyMemory<byte> Stored, LedgerPosition End, bool IsSealed);
+/// <param name="Key">What has sealed it, where a wallet is known to have written it there.</param>
+internal sealed record FiledRecord(LedgerRecord Record, ReadOnlyMemory<byte> Stored, LedgerPosition End, Hash256? Key)
+{
+    public bool IsSealed => Key is not null;
+
+    public override string ToString() => $"{Record.Kind} {End.Count}";
+}
