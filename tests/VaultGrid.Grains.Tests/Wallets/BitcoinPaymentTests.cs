@@ -352,9 +352,10 @@ public sealed class BitcoinPaymentTests(WalletSite site) : WalletTests(site)
         Site.BitcoinNode.Fail("sendrawtransaction", -26, "txn-already-in-mempool");
         await account.PayAsync(account.Order("cheap", "0.25"), Sent);
         var next = account.Order("next", "0.1");
+        Site.BitcoinNode.Lie("estimatesmartfee", _ => new JsonObject { ["feerate"] = 0.001m });
         Assert.Null((await Site.Wallet.PreviewAsync(account.Name, next, Cancellation)).Refusal);
 
-        Site.BitcoinNode.Lie("getmempoolinfo", _ => new JsonObject { ["mempoolminfee"] = 0.004m });
+        Site.BitcoinNode.Lie("getmempoolinfo", _ => new JsonObject { ["mempoolminfee"] = 0.001m });
         Assert.Equal(RefusalCode.ChainFunds, (await Site.Wallet.PreviewAsync(account.Name, next, Cancellation)).Refusal?.Code);
         Site.BitcoinNode.Reset();
         await account.UntilAsync("cheap", Final);
