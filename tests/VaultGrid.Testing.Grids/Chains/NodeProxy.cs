@@ -22,7 +22,7 @@ public sealed class NodeProxy : IAsyncDisposable
 
     private NodeProxy(Uri node)
     {
-        _node = new HttpClient { BaseAddress = node };
+        _node = new HttpClient { BaseAddress = node, Timeout = TimeSpan.FromMinutes(5) };
         var builder = WebApplication.CreateEmptyBuilder(new());
         builder.WebHost.UseKestrelCore().ConfigureKestrel(kestrel => kestrel.Listen(IPAddress.Loopback, 0));
         _server = builder.Build();

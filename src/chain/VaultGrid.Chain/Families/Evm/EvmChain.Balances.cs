@@ -35,7 +35,7 @@ public sealed partial class EvmChain
     ) =>
         AgreeOnBalancesAsync(addresses, (node, some) => BalancesByHashOrNumberAsync(node, some, blockNumber, blockHash), cancellationToken);
 
-    private static JsonObject ByHash(string blockHash) => new() { ["blockHash"] = blockHash };
+    internal static JsonObject ByHash(string blockHash) => new() { ["blockHash"] = blockHash };
 
     private async Task<Outcome<List<UInt256>>> AgreeOnBalancesAsync(
         IEnumerable<EthereumAddress> addresses,

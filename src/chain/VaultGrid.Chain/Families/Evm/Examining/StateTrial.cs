@@ -33,7 +33,7 @@ internal sealed class StateTrial(RpcNode node, SampleBlock block)
             throw ProbeException.Wrong($"block {block.Number} uses a nonce {spend.Nonce}, and it counts {before} before and {after} after");
     }
 
-    private static JsonObject Named(Hash256 hash) => new() { ["blockHash"] = hash.ToString() };
+    private static JsonObject Named(Hash256 hash) => EvmChain.ByHash($"{hash}");
 
     private async Task CompareAsync(Func<JsonNode, Task<ValueList<UInt256>>> read, JsonNode parent, JsonNode own)
     {
