@@ -78,6 +78,43 @@ public sealed class JoinedBalanceTests
         Assert.Equal(credited, await watch.CreditedAsync(alice));
     }
 
+    [Theory, InlineData("empty"), InlineData("silent"), InlineData("refused with the tip's")]
+    public async Task A_true_deposit_becomes_final_however_its_state_has_gone(string how)
+    {
+        await using var watch = await MemoryWatch.StartAsync();
+        var alice = await watch.NewCustomerAsync();
+        var paid = watch.Pay(alice, 2, byContract: true);
+        await watch.PollAsync();
+        watch.Habit = reading =>
+            how switch
+            {
+                "empty" or "silent" when reading.Block > paid => reading.Block,
+                "empty" => 0,
+                "silent" => throw new HttpRequestException("the gateway has no archive node"),
+                _ => reading.Block > paid + watch.Chain.FinalityDepth ? reading.Block : -1,
+            };
+
+        await watch.SettleAsync();
+        await watch.SettleAsync();
+
+        Assert.Equal(2, await watch.CreditedAsync(alice));
+        Assert.Empty((await watch.StateAsync()).Unread);
+    }
+
+    [Fact]
+    public async Task A_sender_whose_fee_is_refunded_hides_no_deposit()
+    {
+        await using var watch = await MemoryWatch.StartAsync();
+        var alice = await watch.NewCustomerAsync();
+        watch.Sender = watch.Chain.StrangerAddress(99);
+
+        watch.Pay(alice, 2, byContract: true);
+        await watch.SettleAsync();
+
+        Assert.Equal(2, await watch.CreditedAsync(alice));
+        Assert.Empty((await watch.StateAsync()).Unread);
+    }
+
     [Fact]
     public async Task A_rescan_at_a_node_whose_old_balances_are_empty_credits_nothing_again()
     {
@@ -182,6 +219,40 @@ public sealed class JoinedBalanceTests
         await watch.RescanAsync(first);
 
         Assert.Equal(3, await watch.CreditedAsync(alice));
+    }
+
+    [Fact]
+    public async Task Coin_that_one_address_lacks_in_its_books_hides_no_excess_of_another()
+    {
+        await using var watch = await MemoryWatch.StartAsync();
+        var (alice, bob) = (await watch.NewCustomerAsync(), await watch.NewCustomerAsync());
+        watch.Pay(alice, 3);
+        watch.Pay(bob, 3);
+        await watch.SettleAsync();
+        await watch.RecordAsync(Assert.Single(await watch.MovementsAsync(alice)) with { Amount = 5 });
+        await watch.RecordAsync(Assert.Single(await watch.MovementsAsync(bob)) with { Amount = 1 });
+
+        var found = await watch.ReconcileAsync();
+
+        Assert.True(found.HasDifference());
+        Assert.Equal([(alice, "2"), (bob, "0")], found.Holdings!.Differences!.Select(named => (named.Address, $"{named.Shortfall}")));
+    }
+
+    [Fact]
+    public async Task An_excess_counts_only_once_no_rescan_can_find_its_sweep()
+    {
+        await using var watch = await MemoryWatch.StartAsync();
+        var alice = await watch.NewCustomerAsync();
+        var block = watch.Pay(alice, 3);
+        await watch.SettleAsync();
+        await watch.ReconcileAsync(asRelease040: true);
+        await watch.RecordAsync(Assert.Single(await watch.MovementsAsync(alice)) with { Amount = 5 });
+        await watch.OrderRescanAsync(block);
+
+        Assert.False((await watch.ReconcileAsync()).HasDifference());
+
+        await watch.SettleAsync();
+        Assert.True((await watch.ReconcileAsync()).HasDifference());
     }
 
     [Theory, InlineData(true), InlineData(false)]

@@ -61,6 +61,9 @@ internal sealed class MemoryWatch : IAsyncDisposable
     /// <summary>The height whose state answers a reading. Null refuses the call, and a negative one is pruned.</summary>
     public Func<StateReading, long?> Habit { get; set; } = reading => reading.Block;
 
+    /// <summary>Where set, blocks name this address as every sender. Its balance stays the same, as if its fees were refunded.</summary>
+    public string? Sender { get; set; }
+
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     public static async Task<MemoryWatch> StartAsync(bool hasTraces = false)
@@ -101,9 +104,11 @@ internal sealed class MemoryWatch : IAsyncDisposable
             await PollAsync();
     }
 
+    public async Task OrderRescanAsync(long from) => Assert.Null(await _watcher.WatchAsync(_account, (ulong)from, Cancellation));
+
     public async Task RescanAsync(long from)
     {
-        Assert.Null(await _watcher.WatchAsync(_account, (ulong)from, Cancellation));
+        await OrderRescanAsync(from);
         await SettleAsync();
     }
 
@@ -156,6 +161,8 @@ internal sealed class MemoryWatch : IAsyncDisposable
     private byte[] Answer(JsonNode call)
     {
         var method = (string)call["method"]!;
+        if (method == "eth_getBlockByNumber" && Sender is not null)
+            return WithSender(JsonNode.Parse(Pass(call))!);
         if (method is not ("eth_call" or "eth_getBalance"))
             return Pass(call);
 
@@ -170,6 +177,13 @@ internal sealed class MemoryWatch : IAsyncDisposable
             return """{"error":{"code":-32000,"message":"missing trie node"}}"""u8.ToArray();
         call["params"]![1] = $"0x{height:x}";
         return Pass(call);
+    }
+
+    private byte[] WithSender(JsonNode answer)
+    {
+        foreach (var transaction in answer["result"]?["transactions"]?.AsArray().OfType<JsonObject>() ?? [])
+            transaction["from"] = Sender;
+        return System.Text.Encoding.UTF8.GetBytes(answer.ToJsonString());
     }
 
     private byte[] Pass(JsonNode call) => Node.Answer("/", System.Text.Encoding.UTF8.GetBytes(call.ToJsonString()));

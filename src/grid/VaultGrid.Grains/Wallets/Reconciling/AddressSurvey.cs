@@ -19,8 +19,9 @@ internal sealed class AddressSurvey(WalletAccount account, IBalanceHistory histo
 
     /// <summary>The holdings with those of the account's own address, and with the addresses that differ.</summary>
     /// <param name="before">The holdings of the period before, if there is one.</param>
+    /// <param name="watch">What the chain's watcher has still to read.</param>
     /// <param name="cancellationToken">Gives up waiting.</param>
-    public async Task<ChainHoldings> RunAsync(ChainHoldings? before, CancellationToken cancellationToken)
+    public async Task<ChainHoldings> RunAsync(ChainHoldings? before, ChainWatchState watch, CancellationToken cancellationToken)
     {
         var period = before is null ? [] : await store.ListMovementsAsync(account.Name, before.Block.Number + 1, Block, cancellationToken);
         var overcredited = before?.Overcredited is null ? default(int?) : 0;
@@ -44,7 +45,7 @@ internal sealed class AddressSurvey(WalletAccount account, IBalanceHistory histo
             };
 
             // No period's sum shows what 0.4.0 credited too much in the first one, or by a rescan in one that was closed.
-            if (asset.Contract is null && overcredited is null)
+            if (asset.Contract is null && overcredited is null && !MayLackSweeps(watch))
                 overcredited = await CountOvercreditedAsync(asset, cancellationToken);
             else if (differs || before?.Differences?.Count(named => named.Contract == asset.Contract) >= MostNamed)
                 await SearchAsync(asset, cancellationToken);
@@ -60,6 +61,13 @@ internal sealed class AddressSurvey(WalletAccount account, IBalanceHistory histo
 
     private static UInt256? AmountOf(IEnumerable<AssetHolding>? all, AssetUnit asset) =>
         all?.FirstOrDefault(held => held.Asset.Contract == asset.Contract && held.Problem is null)?.Amount;
+
+    // An address whose sweep is still to be read has less than its books, too.
+    private bool MayLackSweeps(ChainWatchState watch) =>
+        watch.RescanOf(account.Name)?.Next <= Block
+        || watch.Unread.Exists(entry =>
+            entry.Cause < UnreadCause.Traces && entry.From <= Block && (entry.Account ?? account.Name) == account.Name
+        );
 
     private bool IsFull(AssetUnit asset) => _named.Count(named => named.Contract == asset.Contract) >= MostNamed;
 
@@ -83,10 +91,14 @@ internal sealed class AddressSurvey(WalletAccount account, IBalanceHistory histo
         return new Refusal(RefusalCode.ChainDisputed, "the blockchain nodes give another balance each time");
     }
 
-    private async Task<int?> CountOvercreditedAsync(AssetUnit coin, CancellationToken cancellationToken) =>
-        await SearchAsync(coin, cancellationToken)
-            ? _named.Count(named => named is { Reference: not null, Contract: null, Shortfall.IsZero: false })
-            : null;
+    // Null where the search must be repeated: the nodes have failed, or addresses that have more have filled the list.
+    private async Task<int?> CountOvercreditedAsync(AssetUnit coin, CancellationToken cancellationToken)
+    {
+        if (!await SearchAsync(coin, cancellationToken))
+            return null;
+        var count = _named.Count(named => named is { Reference: not null, Contract: null, Shortfall.IsZero: false });
+        return count == 0 && IsFull(coin) ? null : count;
+    }
 
     // False where the nodes fail.
     private async Task<bool> SearchAsync(AssetUnit asset, CancellationToken cancellationToken)
@@ -97,12 +109,34 @@ internal sealed class AddressSurvey(WalletAccount account, IBalanceHistory histo
             var movements = (await store.ListMovementsAtAsync(page.Select(one => one.Address), new(0, Block), cancellationToken))
                 .Where(one => one.Account == account.Name && one.Asset.Contract == asset.Contract && one.IsOnChain())
                 .ToLookup(one => one.Address);
-            if (!await HalveAsync(asset, [.. page.Select(one => (one, Tally.Of(movements[one.Address])))], cancellationToken))
-                return false;
+            foreach (
+                var alike in await PartAsync(asset, [.. page.Select(one => (one, Tally.Of(movements[one.Address])))], cancellationToken)
+            )
+            {
+                if (!await HalveAsync(asset, alike, cancellationToken))
+                    return false;
+            }
+
             after = last.Reference!;
         }
 
         return true;
+    }
+
+    // Those that seem to have less coin, and then the rest. In one sum, another's surplus could make up for them.
+    private async Task<IEnumerable<(WatchedAddress Place, Tally Books)[]>> PartAsync(
+        AssetUnit asset,
+        (WatchedAddress Place, Tally Books)[] all,
+        CancellationToken cancellationToken
+    )
+    {
+        if (asset.Contract is not null || all.Length == 1)
+            return [all];
+        var asked = await history.BalancesAsync([.. all.Select(one => one.Place.Address)], holdings.Block, cancellationToken);
+        if (!asked.Is(out var balances, out _))
+            return [all];
+        var lacking = all.Where((one, index) => !one.Books.ShortfallOf(balances[index]).IsZero).ToArray();
+        return new[] { lacking, [.. all.Except(lacking)] }.Where(some => some.Length > 0);
     }
 
     // One call tells a sum, so a few that differ among many take few calls. False where the nodes fail.

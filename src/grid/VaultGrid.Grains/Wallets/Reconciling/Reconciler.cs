@@ -139,7 +139,7 @@ internal sealed class Reconciler(
         ulong[] blocks = watch.Final + 1 >= from ? [watch.Final, watch.Tip.Number] : [watch.Tip.Number];
         var counted = await chain.HoldingsAsync(account, AddressesAsync(cancellationToken), [.. assets], blocks, cancellationToken);
         return counted.Is(out var holdings, out _) && chain.BalanceHistory is { } history
-            ? await new AddressSurvey(account, history, deposits, holdings).RunAsync(previous?.Holdings, cancellationToken)
+            ? await new AddressSurvey(account, history, deposits, holdings).RunAsync(previous?.Holdings, watch, cancellationToken)
             : counted;
     }
 

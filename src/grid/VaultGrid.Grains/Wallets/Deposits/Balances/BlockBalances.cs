@@ -79,7 +79,9 @@ internal sealed class BlockBalances(IBalanceHistory history, BlockActivity block
             return refusal;
         if (!alone[control].IsNone)
             return await AskSinglyAsync(addresses, cancellationToken);
-        return history.SponsorsFees
+
+        // Its fee may have been refunded. Any other change shows two states just as well.
+        return history.SponsorsFees || balances.Values.Any(balance => !balance.IsNone)
             ? together
             : new Refusal(RefusalCode.ChainRefused, $"the blockchain nodes give the same state before and after block {block.Number}");
     }

@@ -1,3 +1,5 @@
+using VaultGrid.Crypto.Ethereum;
+
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>Reads the balance behind a deposit again before that is final. A node can be wrong for a while.</summary>
@@ -12,10 +14,9 @@ internal sealed class FinalBalanceCheck(IBalanceHistory history, AddressBooks bo
             // One wrong answer takes no deposit back either.
             if (await HoldsAsync(deposit, cancellationToken) is { Refusal: null, Value: true })
                 continue;
-            var again = await HoldsAsync(deposit, cancellationToken);
-            if (again.Refusal is { Code: RefusalCode.ChainUnavailable } silence)
+            if (!(await HoldsAsync(deposit, cancellationToken)).Is(out var holds, out var silence))
                 return silence with { Detail = $"the balance of {deposit.Address} can't be read again ({silence.Detail})" };
-            if (again is not { Refusal: null, Value: true })
+            if (!holds)
                 unconfirmed.Add(deposit);
         }
 
@@ -24,15 +25,27 @@ internal sealed class FinalBalanceCheck(IBalanceHistory history, AddressBooks bo
 
     private async Task<Outcome<bool>> HoldsAsync(Movement deposit, CancellationToken cancellationToken)
     {
-        var asked = await history.BalancesAsync([deposit.Address], deposit.Block, cancellationToken);
-        if (asked.Refusal?.Code != RefusalCode.ChainRefused)
-            return asked.Then<bool>(balances => balances[0] == deposit.BalanceAfter);
+        if ((await BalanceAfterAsync(deposit, cancellationToken)).Is(out var balance, out _))
+            return balance == deposit.BalanceAfter;
 
-        // Its state is pruned, so the tip's must cover the books. Where those may lack a sweep, the first two readings stand.
-        if (watch.Unread.Exists(entry => entry.Cause < UnreadCause.Traces && entry.Through > deposit.Block.Number))
-            return true;
+        // Its state may be gone for good, so the tip's must cover the books. Where those may lack a sweep, the first two readings stand.
         if (!(await history.BalancesAsync([deposit.Address], watch.Tip, cancellationToken)).Is(out var newest, out var refusal))
             return refusal;
-        return (await books.ShortfallAsync(AddressBooks.PlaceOf(deposit), watch.Tip.Number, newest[0], cancellationToken)).IsZero;
+        return watch.Unread.Exists(entry => entry.Cause < UnreadCause.Traces && entry.Through > deposit.Block.Number)
+            || (await books.ShortfallAsync(AddressBooks.PlaceOf(deposit), watch.Tip.Number, newest[0], cancellationToken)).IsZero;
+    }
+
+    private async Task<Outcome<UInt256>> BalanceAfterAsync(Movement deposit, CancellationToken cancellationToken)
+    {
+        if (!(await history.BalancesAsync([deposit.Address], deposit.Block, cancellationToken)).Is(out var balances, out var refusal))
+            return refusal;
+        if (!balances[0].IsZero)
+            return balances[0];
+
+        // Some nodes give an empty balance for a state that they have pruned. The block's control shows that.
+        if (!(await history.UntracedAsync(deposit.Block.Number, cancellationToken)).Is(out var block, out refusal))
+            return refusal;
+        var controlled = await new BlockBalances(history, block).ReadAsync([deposit.Address], isExpected: _ => false, cancellationToken);
+        return controlled.Then<UInt256>(around => around[deposit.Address].After);
     }
 }
