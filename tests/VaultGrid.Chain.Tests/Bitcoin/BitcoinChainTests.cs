@@ -231,6 +231,16 @@ public sealed class BitcoinChainTests(BitcoinFaucet faucet) : IClassFixture<Bitc
         await _client.UnspentAsync(ofMain.Account).Refused(RefusalCode.ChainMismatch);
     }
 
+    [Fact]
+    public async Task Unreadable_credentials_are_named_without_their_path()
+    {
+        faucet.Node.Need();
+        var settings = faucet.Settings();
+        settings.Nodes[0].CredentialsFile += ".missing";
+        using var chain = new BitcoinChain(settings);
+        await chain.HeightAsync().Refused(RefusalCode.ChainUnavailable, "its CredentialsFile can't be read");
+    }
+
     private static IEnumerable<Outpoint> Inputs(PreparedPsbt prepared) => prepared.Psbt.Transaction.Inputs.Select(input => input.Spends);
 
     private async Task<TestWallet> FundedAsync(byte seed, params ulong[] coins)

@@ -88,7 +88,7 @@ internal sealed class NodeEndpoint(Uri url, string? credentialsFile)
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
-            throw new NodeException(RefusalCode.ChainUnavailable, $"its CredentialsFile {credentialsFile} can't be read");
+            throw new NodeException(RefusalCode.ChainUnavailable, "its CredentialsFile can't be read");
         }
     }
 }
