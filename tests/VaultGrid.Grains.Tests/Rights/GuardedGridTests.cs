@@ -107,8 +107,8 @@ public sealed class GuardedGridTests(GuardedGridTests.Customers customers) : ICl
         await FrozenText.AssertAsync("tests/VaultGrid.Grains.Tests/Rights/frozen/rights.txt", lines);
     }
 
-    [Theory, InlineData(null, false), InlineData(false, false), InlineData(true, true)]
-    public async Task Only_who_may_pay_switches_the_chain_rule_off(bool? usedElsewhere, bool isDenied)
+    [Theory, InlineData(null, false), InlineData(false, true), InlineData(true, true)]
+    public async Task Only_who_may_pay_switches_the_chain_rule(bool? usedElsewhere, bool isDenied)
     {
         var opening = new AccountOpening
         {

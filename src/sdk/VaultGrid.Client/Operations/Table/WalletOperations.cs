@@ -44,8 +44,8 @@ internal static class WalletOperations
         Summary = "Opens an account, of a key of the grid or of a user's own.",
         Route = IdempotentPost("/wallet/accounts", Body<AccountOpening>()),
 
-        // Switching the chain rule off dismisses every stranger.
-        Needs = body => On(body.UsedElsewhere is true ? Pay : Right.File, ScopeOf(body)),
+        // Switching the chain rule off dismisses every stranger. Switching it on doubts the past, which can hold all orders.
+        Needs = body => On(body.UsedElsewhere is null ? Right.File : Pay, ScopeOf(body)),
         Call = (grid, body, cancel) => grid.Wallet.OpenAccountAsync(body, cancel),
     };
 
