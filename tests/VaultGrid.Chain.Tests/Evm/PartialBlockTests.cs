@@ -44,6 +44,7 @@ public sealed class PartialBlockTests(AnvilFixture anvil) : EvmTest(anvil)
         var read = await client.ReadActivityAsync(block, isThorough: false).Value();
 
         Assert.Null(read.Unread);
+        Assert.False(read.MayLackLogs);
         Assert.Equal(honest.Transfers, read.Transfers);
     }
 

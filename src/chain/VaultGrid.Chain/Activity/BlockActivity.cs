@@ -25,6 +25,15 @@ public sealed record BlockActivity(
     /// <summary>EVM: true where a transaction is missing, and with it perhaps transfers of tokens.</summary>
     public bool LacksReceipts { get; init; }
 
+    /// <summary>EVM: true where the header's Bloom filter tells of a log that no receipt has.</summary>
+    public bool MayLackLogs { get; init; }
+
+    /// <summary>EVM: the addresses in each transaction's data, and those that a reverted one would have paid.</summary>
+    public IReadOnlyList<(string Transaction, string Address)> Payees { get; init; } = [];
+
+    /// <summary>EVM: the transactions that took effect, without the system's. Only in these can a contract have paid.</summary>
+    public IReadOnlyList<string> Succeeded { get; init; } = [];
+
     /// <summary>Bitcoin: the coins that it spends.</summary>
     public IReadOnlyList<CoinSpend> Spends { get; init; } = [];
 

@@ -36,6 +36,95 @@ public sealed class JoinedBalanceTests
         Assert.True(call > 4);
     }
 
+    [Theory]
+    [InlineData("data", true)]
+    [InlineData("data", false)]
+    [InlineData("inner call", false)]
+    [InlineData("bloom", false)]
+    [InlineData("log", true)]
+    public async Task One_receipt_hides_no_token_that_anything_else_tells_of(string witness, bool isReverted)
+    {
+        await using var watch = await MemoryWatch.StartAsync(hasTraces: true);
+        var alice = await watch.NewCustomerAsync();
+        watch.OnTransaction = transaction =>
+        {
+            if (witness != "data")
+                transaction["input"] = witness == "inner call" ? $"0x6a761202{68:x64}{((string)transaction["input"]!)[2..]}" : "0x";
+            if (witness == "bloom")
+                transaction.Root["result"]!["logsBloom"] = $"0x{1:x512}";
+        };
+        watch.OnReceipt = receipt =>
+        {
+            watch.OnReceipt = null;
+            receipt["status"] = isReverted ? "0x0" : "0x1";
+            if (witness != "log")
+                receipt["logs"]!.AsArray().Clear();
+        };
+
+        watch.Chain.PayToken(alice, 7);
+        watch.Chain.Mine();
+        await watch.SettleAsync();
+
+        Assert.Equal(7, await watch.CreditedAsync(alice, MemoryEvm.TokenAddress));
+        Assert.Empty((await watch.StateAsync()).Unread);
+    }
+
+    [Theory, InlineData(true), InlineData(false)]
+    public async Task Coin_that_is_called_reverted_once_is_credited(bool byContract)
+    {
+        await using var watch = await MemoryWatch.StartAsync(hasTraces: true);
+        var alice = await watch.NewCustomerAsync();
+        watch.OnReceipt = receipt => (receipt["status"], watch.OnReceipt) = ("0x0", null);
+
+        watch.Pay(alice, 2, byContract);
+        await watch.SettleAsync();
+
+        Assert.Equal(2, await watch.CreditedAsync(alice));
+    }
+
+    [Theory, InlineData(true, 2), InlineData(false, 1)]
+    public async Task A_payment_that_truly_reverted_costs_a_second_reading_only_where_its_payee_is_watched(bool isWatched, int expected)
+    {
+        await using var watch = await MemoryWatch.StartAsync(hasTraces: true);
+        var payee = isWatched ? await watch.NewCustomerAsync() : watch.Chain.StrangerAddress(99);
+        var readings = 0;
+        watch.OnReceipt = _ => readings++;
+        watch.Chain.RevertCallsTo(payee);
+
+        watch.Pay(payee, 2);
+        await watch.SettleAsync();
+
+        Assert.Equal(expected, readings);
+        Assert.Empty(await watch.MovementsAsync(payee));
+        Assert.Empty((await watch.StateAsync()).Unread);
+    }
+
+    [Fact]
+    public async Task A_spend_whose_receipt_is_overdue_cuts_no_deposit_short()
+    {
+        const long Ether = 1_000_000_000_000_000_000;
+        await using var watch = await MemoryWatch.StartAsync(hasTraces: true);
+
+        // Only a payer can spend, so one gives its riches away and becomes a customer.
+        var (alice, stranger) = (watch.Chain.PayerAddress(1), watch.Chain.StrangerAddress(99));
+        watch.Chain.Pay(stranger, watch.Chain.BalanceOf(alice) - (Ether / 2), payer: 1);
+        await watch.SettleAsync();
+        await watch.NewCustomerAsync(alice);
+        watch.Chain.PayThroughContract(alice, 3 * Ether);
+        watch.Chain.Mine();
+        var spend = watch.Chain.Pay(stranger, 2 * Ether, payer: 1);
+        watch.Habit = reading => reading.Block < (long)watch.Chain.Height ? -1 : reading.Block;
+        watch.OnReceipt = receipt => receipt["status"] = (string?)receipt["transactionHash"] == spend ? null : "0x1";
+        await watch.SettleAsync();
+        Assert.Contains((await watch.StateAsync()).Unread, entry => entry is { Cause: UnreadCause.Receipts, IsOverdue: true });
+
+        watch.OnReceipt = null;
+        await watch.SettleAsync();
+
+        Assert.Equal(3 * Ether, await watch.CreditedAsync(alice));
+        Assert.Empty((await watch.StateAsync()).Unread);
+    }
+
     [Theory, InlineData(true), InlineData(false)]
     public async Task A_balance_that_is_early_for_a_while_makes_no_final_deposit(bool keepsState)
     {
@@ -106,7 +195,7 @@ public sealed class JoinedBalanceTests
     {
         await using var watch = await MemoryWatch.StartAsync();
         var alice = await watch.NewCustomerAsync();
-        watch.Sender = watch.Chain.StrangerAddress(99);
+        watch.OnTransaction = transaction => transaction["from"] = watch.Chain.StrangerAddress(99);
 
         watch.Pay(alice, 2, byContract: true);
         await watch.SettleAsync();

@@ -61,8 +61,11 @@ internal sealed class MemoryWatch : IAsyncDisposable
     /// <summary>The height whose state answers a reading. Null refuses the call, and a negative one is pruned.</summary>
     public Func<StateReading, long?> Habit { get; set; } = reading => reading.Block;
 
-    /// <summary>Where set, blocks name this address as every sender. Its balance stays the same, as if its fees were refunded.</summary>
-    public string? Sender { get; set; }
+    /// <summary>Changes each transaction of a block's answer.</summary>
+    public Action<JsonObject>? OnTransaction { get; set; }
+
+    /// <summary>Changes each receipt, whether it comes alone or with its block's.</summary>
+    public Action<JsonObject>? OnReceipt { get; set; }
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
@@ -74,9 +77,10 @@ internal sealed class MemoryWatch : IAsyncDisposable
         return watch;
     }
 
-    public async Task<string> NewCustomerAsync()
+    public async Task<string> NewCustomerAsync(string? address = null)
     {
-        var address = Chain.StrangerAddress(++_customers);
+        _customers++;
+        address ??= Chain.StrangerAddress(_customers);
         await _store.AddAddressesAsync([new(_account.Name, _link.Id, address, $"customer-{_customers}", "m", FirstBlock: 0)]);
         return address;
     }
@@ -161,8 +165,10 @@ internal sealed class MemoryWatch : IAsyncDisposable
     private byte[] Answer(JsonNode call)
     {
         var method = (string)call["method"]!;
-        if (method == "eth_getBlockByNumber" && Sender is not null)
-            return WithSender(JsonNode.Parse(Pass(call))!);
+        if (method == "eth_getBlockByNumber" && OnTransaction is not null)
+            return Changed(call, block => block?["transactions"], OnTransaction);
+        if (method is "eth_getBlockReceipts" or "eth_getTransactionReceipt" && OnReceipt is not null)
+            return Changed(call, receipts => receipts, OnReceipt);
         if (method is not ("eth_call" or "eth_getBalance"))
             return Pass(call);
 
@@ -179,10 +185,13 @@ internal sealed class MemoryWatch : IAsyncDisposable
         return Pass(call);
     }
 
-    private byte[] WithSender(JsonNode answer)
+    private byte[] Changed(JsonNode call, Func<JsonNode?, JsonNode?> partOf, Action<JsonObject> change)
     {
-        foreach (var transaction in answer["result"]?["transactions"]?.AsArray().OfType<JsonObject>() ?? [])
-            transaction["from"] = Sender;
+        var answer = JsonNode.Parse(Pass(call))!;
+        var part = partOf(answer["result"]);
+        JsonNode?[] items = part is JsonArray many ? [.. many] : [part];
+        foreach (var item in items.OfType<JsonObject>())
+            change(item);
         return System.Text.Encoding.UTF8.GetBytes(answer.ToJsonString());
     }
 

@@ -20,6 +20,9 @@ internal sealed record BlockVisit(ChainBlock Tip, long Epoch)
     /// <summary>True where no other reading up to the tip is still awaited.</summary>
     public bool IsRestRead { get; init; }
 
+    /// <summary>True where whole transactions up to the tip are unread, overdue or not.</summary>
+    public bool MayLackSpends { get; init; }
+
     /// <summary>The addresses that a reconciliation has found to hold more coin than their books.</summary>
     public IReadOnlyCollection<string> Named { get; init; } = [];
 

@@ -37,6 +37,7 @@ internal sealed partial class ChainWatcher
             Account = entry.Account,
             IsOverdue = !isGap && Times.IsOverdue(entry, now),
             IsRestRead = IsRestRead(entry.Account),
+            MayLackSpends = _state.Unread.Exists(one => one.Cause < UnreadCause.Traces),
         };
 
         // Below a block that has failed, only final ones can be read.

@@ -36,11 +36,14 @@ internal sealed record AgreedBlock(BlockActivity Activity, IReadOnlyList<Hash256
             .. frame.Withdrawals,
             .. BlockTransfers.Effective([new(null, $"tips of block {frame.Number}", null, frame.Miner, tips)]),
         ];
-        return new(
-            Lacking(new BlockActivity(frame.Number, frame.Hash, frame.ParentHash, frame.Time, transfers), unread),
-            listed ?? new([]),
-            [.. agreed.Select(transaction => transaction.Call).OfType<TracedCall>()]
-        );
+        List<TracedCall> calls = [.. agreed.Select(transaction => transaction.Call).OfType<TracedCall>()];
+        var activity = new BlockActivity(frame.Number, frame.Hash, frame.ParentHash, frame.Time, transfers)
+        {
+            Payees = [.. answers.SelectMany(answer => answer.Payees).Distinct()],
+            Succeeded = [.. calls.Select(call => call.Transaction.ToString())],
+            MayLackLogs = answers.Exists(answer => !answer.FitsBloom),
+        };
+        return new(Lacking(activity, unread), listed ?? new([]), calls);
     }
 
     /// <summary>The block with what its traces show, and with what they lack.</summary>

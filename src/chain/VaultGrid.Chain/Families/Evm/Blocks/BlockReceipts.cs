@@ -39,7 +39,7 @@ internal sealed class BlockReceipts(ListedBlock block) : PartReader
     }
 
     // Logs are numbered through the block, and where the numbers break off, a receipt on either side may have lost one. Some nodes number
-    // each receipt's logs from 0. Nothing follows the last logs, so there only the Bloom filter tells. Hashing all would be dear.
+    // each receipt's logs from 0. Nothing follows the last logs, so there only the Bloom filter tells.
     private List<Hash256> DropDoubtful()
     {
         var (doubtful, sinceLastLog, next, isAfterHole) = (new List<ReceiptSummary>(), new List<ReceiptSummary>(), 0ul, false);

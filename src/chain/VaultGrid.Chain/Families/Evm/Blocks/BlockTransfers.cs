@@ -24,6 +24,7 @@ internal sealed class BlockTransfers
             profile.TipsMiner ? header.Member("miner")?.Address().ToString() : null
         );
         (Listed, FitsHeader, Failure) = (block.Hashes, block.FitsHeader(receipts.ByTransaction), receipts.Failure);
+        FitsBloom = block.FitsBloom(receipts.ByTransaction.Values);
         foreach (var (hash, transaction) in block.Transactions)
         {
             if (receipts.ByTransaction.TryGetValue(hash, out var receipt) && TryRead(transaction, receipt) is { } mined)
@@ -44,6 +45,12 @@ internal sealed class BlockTransfers
 
     /// <summary>True where the header shows that <see cref="Listed"/> is whole.</summary>
     public bool FitsHeader { get; }
+
+    /// <summary>False where the header tells of further logs.</summary>
+    public bool FitsBloom { get; }
+
+    /// <summary>Whom each transaction may pay, whatever its receipt says. It only causes a second look, so it needs no quorum.</summary>
+    public List<(string Transaction, string Address)> Payees { get; } = [];
 
     /// <summary>Those that could be read.</summary>
     public Dictionary<Hash256, TransactionTransfers> Transactions { get; } = [];
@@ -79,13 +86,19 @@ internal sealed class BlockTransfers
         // The OP Stack's bridge credits the sender first, even if the transaction then reverts.
         if (transaction.Member("mint") is { } minted)
             transfers.Add(new(hash, "mint", null, Spell(sender), minted.Number()));
-        if (!receipt.Succeeded)
-            return new(new(Effective(transfers)), tip, null);
 
         var (payee, value) = (transaction.Member("to")?.Address() ?? receipt.Contract, transaction.Member("value")?.Number() ?? 0);
+        var payments = TokensOf(receipt, hash);
         if (payee is { } to && !value.IsZero)
-            transfers.Add(new(hash, TransferPlaces.Value, Spell(sender), Spell(to), value));
-        transfers.AddRange(TokensOf(receipt, hash));
+            payments = payments.Prepend(new(hash, TransferPlaces.Value, Spell(sender), Spell(to), value));
+        Payees.AddRange(InputAddresses.Of(transaction).Select(address => (hash, Spell(address))));
+        if (!receipt.Succeeded)
+        {
+            Payees.AddRange(payments.Select(payment => (hash, payment.To!)));
+            return new(new(Effective(transfers)), tip, null);
+        }
+
+        transfers.AddRange(payments);
 
         // Transactions from the zero address are the system's, and have no trace.
         return new(new(Effective(transfers)), tip, sender.IsZero ? null : new(receipt.Transaction, new(sender, payee ?? default, value)));

@@ -35,4 +35,8 @@ internal sealed class ListedBlock
             ? root == Header.Member("transactionsRoot")?.Hash()
             : gas > used;
     }
+
+    /// <summary>False where the header's Bloom filter tells of a log that no receipt has.</summary>
+    public bool FitsBloom(IEnumerable<ReceiptSummary> receipts) =>
+        Header.Member("logsBloom") is null || ReceiptLogs.Fill(Header.Bytes("logsBloom"), [.. receipts.Select(receipt => receipt.Logs)]);
 }

@@ -38,15 +38,18 @@ internal sealed class ReceiptLogs
     }
 
     /// <summary>False where the receipt's Bloom filter tells of a log that isn't there (yellow paper, 4.3.1).</summary>
-    public bool FillBloom()
+    public bool FillBloom() => Fill(Bloom, [this]);
+
+    /// <summary>The same for the filter of several receipts, which a header has.</summary>
+    public static bool Fill(ReadOnlySpan<byte> bloom, IReadOnlyList<ReceiptLogs> receipts)
     {
         Span<byte> left = stackalloc byte[BloomBits / 8];
-        if (Bloom.Length != left.Length)
+        if (bloom.Length != left.Length || !bloom.ContainsAnyExcept((byte)0))
             return true;
-        Bloom.CopyTo(left);
-        foreach (var contract in _contracts)
+        bloom.CopyTo(left);
+        foreach (var contract in receipts.SelectMany(logs => logs._contracts).Distinct())
             Clear(left, contract.AsSpan());
-        foreach (var topic in _topics)
+        foreach (var topic in receipts.SelectMany(logs => logs._topics).Distinct())
             Clear(left, topic.AsSpan());
         return !left.ContainsAnyExcept((byte)0);
     }

@@ -80,8 +80,11 @@ internal sealed partial class BalanceCheck
                     ? $"{Says(place, said)}, whose balance at block {end.Number} shows {Words(room)} of it"
                     : $"{Says(place, said)}, whose balance counts once all else is read";
 
+            // A spend that is still unread makes the room too small, and no later try adds to a deposit by the balance.
+            var isRoomSure = isLate && !visit.MayLackSpends;
+
             // Another block's trace may have taken this room. The address then has its due with the rest, and no try can add to that.
-            var isTaken = isLate && !credited.TrueForAll(CoinClaims.IsFirm) && recorded.Plus(claim.Others).ShortfallOf(balance).IsZero;
+            var isTaken = isRoomSure && !credited.TrueForAll(CoinClaims.IsFirm) && recorded.Plus(claim.Others).ShortfallOf(balance).IsZero;
 
             // Otherwise a span is too coarse to overrule a receipt.
             var isSettled = isTaken || (isLate && !deposits.Except(shown).Any(CoinClaims.IsFirm));
@@ -89,7 +92,7 @@ internal sealed partial class BalanceCheck
                 _differences.Add(new(place.Account, detail));
             else
                 Differ(place, detail, isSettled);
-            if (isSettled && !left.IsZero)
+            if (isSettled && isRoomSure && !left.IsZero)
                 shown.Add(ByBalance(place, left));
         }
 

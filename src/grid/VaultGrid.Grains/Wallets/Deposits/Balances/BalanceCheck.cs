@@ -42,7 +42,7 @@ internal sealed partial class BalanceCheck(
         await CompareOthersAsync(others, coin, finder, cancellationToken);
 
         var findings = new BlockFindings(Movements(found), Unread(standIn: everybody is not null), _differences);
-        return await ReceiptCheck.ConfirmAsync(findings, block, history, cancellationToken);
+        return await new ReceiptCheck(history, finder, block, visit).ConfirmAsync(findings, cancellationToken);
     }
 
     // Where balances stand in for traces, what is wrong with them is the cause. Nodes that lack them still owe the traces.
