@@ -125,8 +125,8 @@ public sealed class JoinedBalanceTests
         Assert.Empty((await watch.StateAsync()).Unread);
     }
 
-    [Theory, InlineData(true), InlineData(false)]
-    public async Task A_balance_that_is_early_for_a_while_makes_no_final_deposit(bool keepsState)
+    [Theory, InlineData(true, 0), InlineData(true, 1), InlineData(false, 0)]
+    public async Task A_balance_that_is_early_for_a_while_makes_no_final_deposit(bool keepsState, int errors)
     {
         await using var watch = await MemoryWatch.StartAsync();
         var alice = await watch.NewCustomerAsync();
@@ -141,7 +141,7 @@ public sealed class JoinedBalanceTests
         await watch.PollAsync();
         await watch.PollAsync();
 
-        watch.Habit = reading => keepsState || reading.Block > first ? reading.Block : -1;
+        watch.Habit = reading => reading.Block > first || (keepsState && errors-- <= 0) ? reading.Block : -1;
         await watch.SettleAsync();
 
         Assert.Equal(3, await watch.CreditedAsync(alice));

@@ -5,15 +5,15 @@ namespace VaultGrid.Grains.Wallets;
 /// <summary>Reads the balance behind a deposit again before that is final. A node can be wrong for a while.</summary>
 internal sealed class FinalBalanceCheck(IBalanceHistory history, AddressBooks books, ChainWatchState watch)
 {
+    // One wrong answer takes no deposit back, and one error doesn't weaken the check.
+    private const int Readings = 2;
+
     /// <summary>Those of the due movements whose balances don't hold. Refused while the nodes give no answer.</summary>
     public async Task<Outcome<List<Movement>>> UnconfirmedAsync(IEnumerable<Movement> due, CancellationToken cancellationToken)
     {
         var unconfirmed = new List<Movement>();
         foreach (var deposit in due.Where(one => one is { State: MovementState.Seen, BalanceAfter: not null }))
         {
-            // One wrong answer takes no deposit back either.
-            if (await HoldsAsync(deposit, cancellationToken) is { Refusal: null, Value: true })
-                continue;
             if (!(await HoldsAsync(deposit, cancellationToken)).Is(out var holds, out var silence))
                 return silence with { Detail = $"the balance of {deposit.Address} can't be read again ({silence.Detail})" };
             if (!holds)
@@ -25,10 +25,27 @@ internal sealed class FinalBalanceCheck(IBalanceHistory history, AddressBooks bo
 
     private async Task<Outcome<bool>> HoldsAsync(Movement deposit, CancellationToken cancellationToken)
     {
-        if ((await BalanceAfterAsync(deposit, cancellationToken)).Is(out var balance, out _))
-            return balance == deposit.BalanceAfter;
+        var errors = new List<Refusal>();
+        for (var reading = 0; reading < Readings; reading++)
+        {
+            if (!(await BalanceAfterAsync(deposit, cancellationToken)).Is(out var balance, out var error))
+                errors.Add(error);
+            else if (balance == deposit.BalanceAfter)
+                return true;
+        }
 
-        // Its state may be gone for good, so the tip's must cover the books. Where those may lack a sweep, the first two readings stand.
+        if (errors.Count == 0)
+            return false;
+        if (errors.Count < Readings)
+            return errors[0];
+        return await TipCoversAsync(deposit, cancellationToken) is { Refusal: null, Value: true }
+            ? true
+            : await TipCoversAsync(deposit, cancellationToken);
+    }
+
+    // Its state may be gone for good, so the tip's must cover the books. Where those may lack a sweep, the first two readings stand.
+    private async Task<Outcome<bool>> TipCoversAsync(Movement deposit, CancellationToken cancellationToken)
+    {
         if (!(await history.BalancesAsync([deposit.Address], watch.Tip, cancellationToken)).Is(out var newest, out var refusal))
             return refusal;
         return watch.Unread.Exists(entry => entry.Cause < UnreadCause.Traces && entry.Through > deposit.Block.Number)
