@@ -15,7 +15,9 @@ internal static class SweepText
         );
 
     public static string[] Cells(SweepStatus sweep) =>
-        [sweep.Id, $"{sweep.Amount} {sweep.Asset}", sweep.From ?? $"{sweep.Deposits.Count} coins", StateOf(sweep)];
+        [sweep.Id, $"{sweep.Amount} {sweep.Asset}", sweep.From ?? Coins(sweep.Deposits.Count), StateOf(sweep)];
+
+    private static string Coins(int count) => count == 1 ? "1 coin" : $"{count} coins";
 
     private static JsonNode Json(SweepStatus sweep) => JsonSerializer.SerializeToNode(sweep, VaultGridJson.Answers.SweepStatus)!;
 

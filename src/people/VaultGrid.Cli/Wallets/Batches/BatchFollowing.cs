@@ -16,6 +16,15 @@ internal sealed class BatchFollowing(string wait) : OptionGroup
     );
     private readonly Option<string?> _out = Inputs.Optional("--out FILE", "Where the request to approve goes");
 
+    /// <summary>Ends a command whose batch may go on without it.</summary>
+    public static CommandEndedException Stopped(string account, string batch, string detail) =>
+        new(
+            ExitCode.Refused,
+            "cancelled",
+            detail,
+            $"don't order it under another id: 'vaultgrid wallet batch status {account} {batch}' shows it"
+        );
+
     /// <summary>To be called before a batch is ordered. The file may exist where the order is a repetition.</summary>
     public async Task CheckAsync(Invocation run, string account, string batch)
     {
@@ -58,12 +67,7 @@ internal sealed class BatchFollowing(string wait) : OptionGroup
         }
         catch (OperationCanceledException) when (timeout.IsCancellationRequested)
         {
-            throw new CommandEndedException(
-                ExitCode.Refused,
-                "cancelled",
-                $"stopped waiting; batch {batch.Id} goes on",
-                $"don't order it under another id: 'vaultgrid wallet batch status {batch.Account} {batch.Id}' shows it"
-            );
+            throw Stopped(batch.Account, batch.Id, $"stopped waiting; batch {batch.Id} goes on");
         }
     }
 

@@ -68,7 +68,14 @@ internal sealed class BatchSendCommand()
             return BatchText.Report(Taken(await run.Grid.Wallet.PreviewBatchAsync(account, order, run.Cancellation)), isPreview: true);
 
         await _following.CheckAsync(run, account, id);
-        return await _following.WatchAsync(run, Taken(await run.Orders.SendBatchAsync(account, order, run.Cancellation)));
+        try
+        {
+            return await _following.WatchAsync(run, Taken(await run.Orders.SendBatchAsync(account, order, run.Cancellation)));
+        }
+        catch (OperationCanceledException) when (run.Cancellation.IsCancellationRequested)
+        {
+            throw BatchFollowing.Stopped(account, id, $"stopped; batch {id} may have been ordered, and then goes on");
+        }
 
         T Taken<T>(Outcome<T> answer)
             where T : notnull =>
