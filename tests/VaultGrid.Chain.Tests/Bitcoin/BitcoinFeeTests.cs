@@ -53,6 +53,18 @@ public sealed class BitcoinFeeTests(BitcoinFeeTests.CheapNode node) : IClassFixt
         Assert.Equal((floor, floor), (fees.Rate.SatoshiPerKvB, fees.Increment.SatoshiPerKvB));
     }
 
+    [Theory, InlineData(2, 3, 3), InlineData(2, 11, 1), InlineData(3, 3, 1)]
+    public async Task A_payment_pays_what_a_quorum_of_pools_takes_within_bounds(int nodes, int asked, int paid)
+    {
+        Faucet.Node.Need();
+        await using NodeProxy dear = await NodeProxy.StartAsync(Faucet.Node.Url),
+            two = await WithIncrementAsync(1),
+            three = await WithIncrementAsync(1);
+        dear.Lie("getmempoolinfo", _ => new JsonObject { ["mempoolminfee"] = asked / 100_000m });
+        using var client = new BitcoinChain(nodes == 2 ? Faucet.Settings(dear, two) : Faucet.Settings(dear, two, three));
+        Assert.Equal(FeeRate.PerVByte(paid), await client.FeeRateAsync().Value());
+    }
+
     [Fact]
     public async Task One_node_of_three_that_hangs_holds_up_no_quote()
     {

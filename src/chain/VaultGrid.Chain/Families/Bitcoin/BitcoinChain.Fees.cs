@@ -3,8 +3,8 @@ namespace VaultGrid.Chain.Bitcoin;
 // What the nodes ask of a transaction.
 public sealed partial class BitcoinChain
 {
-    // Fewer nodes than a quorum can make a replacement dearer by this much at most.
-    private static readonly FeeRate MaxLoneIncrement = FeeRate.PerVByte(10);
+    // Fewer nodes than a quorum can raise a rate or an increment to this at most.
+    private static readonly FeeRate MaxLoneRate = FeeRate.PerVByte(10);
 
     private FeeRate MaxFeeRate => FeeRate.PerVByte(Settings.MaxFeeRate);
 
@@ -53,16 +53,23 @@ public sealed partial class BitcoinChain
 
     private static FeeRate? RateOf(JsonElement? json, string name) => json?.Member(name) is { } rate ? new FeeRate(rate.Satoshi()) : null;
 
+    private bool OneNodeMayAsk(FeeRate rate) => rate.SatoshiPerKvB <= Lower(MaxLoneRate, MaxFeeRate).SatoshiPerKvB;
+
     private FeeQuote Agreed(Poll<FeeQuote> poll)
     {
         var rate = new FeeRate(poll.AtLeast(fees => fees.Rate.SatoshiPerKvB));
         var minimum = new FeeRate(poll.AtLeast(fees => fees.Minimum.SatoshiPerKvB));
         var ofQuorum = new FeeRate(poll.AtLeast(fees => fees.Increment.SatoshiPerKvB));
 
+        // A quorum of pools should take it. One node decides this only where there is no quorum without it.
+        var takenByQuorum = new FeeRate(poll.AtMost(fees => fees.Minimum.SatoshiPerKvB));
+        if (OneNodeMayAsk(takenByQuorum))
+            rate = Higher(rate, takenByQuorum);
+
         // A node that refuses a replacement keeps the version before it. The floor is for those that weren't heard.
         var highest = poll
             .Values.Select(fees => fees.Increment)
-            .Where(increment => increment.SatoshiPerKvB <= Lower(MaxLoneIncrement, MaxFeeRate).SatoshiPerKvB)
+            .Where(OneNodeMayAsk)
             .Append(Lower(MinFeeRate, FeeQuote.UsualRelayRate))
             .Aggregate(ofQuorum, Higher);
         return new(Higher(rate, MinFeeRate), minimum, highest)
