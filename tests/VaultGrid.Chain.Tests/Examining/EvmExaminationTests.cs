@@ -83,13 +83,32 @@ public sealed class EvmExaminationTests : IDisposable
     }
 
     [Fact]
-    public async Task Zeros_for_pruned_states_are_wrong()
+    public async Task The_newest_balances_for_every_block_fail_on_a_quiet_chain_too()
     {
+        _chain.Mine(100);
+        _nodes.Habit = call =>
+        {
+            if (call.Method == "eth_getBalance")
+                call.Parameters[1] = "latest";
+            return null;
+        };
+        var found = await ExamineAsync();
+
+        Assert.Equal(["eth_getBalance at a block's number"], Needs(found, ProbeResult.Wrong));
+        Assert.Equal(Fitness.Failed, found.Fitness);
+    }
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(100)]
+    public async Task Zeros_for_pruned_states_are_wrong(int quietBlocks)
+    {
+        _chain.Mine(quietBlocks);
         _nodes.Habit = call =>
             call.Method == "eth_getBalance" && $"{call.Parameters[1]}" is "0x0" or "0x1" ? HabitHandler.Result("0x0") : null;
         var found = await ExamineAsync();
 
-        Assert.Equal(["eth_getBalance up to 1000 blocks back"], Needs(found, ProbeResult.Wrong));
+        Assert.Equal(["eth_getBalance 1000 blocks back, or at a younger chain's start"], Needs(found, ProbeResult.Wrong));
         Assert.Equal(Fitness.Warning, found.Fitness);
     }
 

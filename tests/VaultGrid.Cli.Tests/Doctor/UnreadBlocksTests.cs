@@ -42,7 +42,7 @@ public sealed class UnreadBlocksTests : IDisposable
         var words = $"receipts of block {paid.BlockNumber} ({paid.Transaction})";
         var shown = (await user.TryAsync("vaultgrid wallet show own")).Output;
         Assert.Contains(words, shown, StringComparison.Ordinal);
-        Assert.Contains($"--give-up-through {paid.BlockNumber}", shown, StringComparison.Ordinal);
+        Assert.Contains($"vaultgrid wallet watch own --give-up-through {paid.BlockNumber}", shown, StringComparison.Ordinal);
         await user.FindsAsync("deposits", $"warning chain eip155:31337: unread: {words}");
 
         await ChecksNameAsync(user, node);
@@ -58,6 +58,7 @@ public sealed class UnreadBlocksTests : IDisposable
     private static async Task ChecksNameAsync(GridUser user, NodeProxy node)
     {
         const string Fault = "missing: eth_getTransactionReceipt: it has no receipt";
+        node.Lie("eth_getTransactionByHash", _ => null);
         await Wait.UntilAsync("a new check fails", async () =>
             await user.TryAsync("vaultgrid chain check local") is { ExitCode: 1 } check
             && check.Output.Contains("eth_getTransactionReceipt [failed]: it has no receipt", StringComparison.Ordinal)
@@ -66,6 +67,8 @@ public sealed class UnreadBlocksTests : IDisposable
         var probes = node.CountOf("eth_sendRawTransaction");
         Assert.Contains($"warning: node 1: {Fault}", (await user.TryAsync("vaultgrid wallet watch own")).Error, StringComparison.Ordinal);
         Assert.Equal(probes, node.CountOf("eth_sendRawTransaction"));
-        await user.FindsAsync("chains", $"failed node 1 of chain eip155:31337: {Fault}");
+        var checks = (await user.ExamineAsync(DoctorDesk.Only("chains"))).Sites[0];
+        checks.Has("chains", $"failed node 1 of chain eip155:31337: {Fault}");
+        checks.Has("chains", "warning node 1 of chain eip155:31337: missing: eth_getTransactionByHash");
     }
 }

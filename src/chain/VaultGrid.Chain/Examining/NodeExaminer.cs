@@ -67,11 +67,24 @@ internal sealed class NodeExaminer<TTrial>(
                 continue;
             if (failure is not { EndsTrial: true })
                 failure = await FailureOfAsync(() => probe.Run(trial, probe.Need.Method), end);
+            if (failure is { Blames: not null })
+                failure = PassBlame(failure, attempts);
             var need = applies is true ? probe.Need : probe.Need with { Weight = NeedWeight.Optional };
             attempts.Add(new(need, failure));
         }
 
         return attempts;
+    }
+
+    // Returns what is left to say of the probe that found the fault.
+    private static Failure PassBlame(Failure failure, List<Attempt> earlier)
+    {
+        var place = earlier.FindIndex(attempt => attempt.Need == failure.Blames && attempt.Failure is not null);
+        if (place < 0)
+            return failure;
+        var need = earlier[place].Need;
+        earlier[place] = new(need, failure);
+        return new(ProbeResult.Untried, $"{need.Method} {need.Use} must work first");
     }
 
     private static async Task<Failure?> FailureOfAsync(Func<Task> attempt, CancellationToken end)
@@ -84,7 +97,7 @@ internal sealed class NodeExaminer<TTrial>(
         }
         catch (ProbeException failure)
         {
-            return new(failure.Result, failure.Message);
+            return new(failure.Result, failure.Message, Blames: failure.Blames);
         }
         catch (NodeException failure) when (failure.IsLimited)
         {
@@ -109,7 +122,7 @@ internal sealed class NodeExaminer<TTrial>(
         }
     }
 
-    private sealed record Failure(ProbeResult Result, string Detail, bool EndsTrial = false, bool IsBan = false);
+    private sealed record Failure(ProbeResult Result, string Detail, bool EndsTrial = false, bool IsBan = false, NodeNeed? Blames = null);
 
     private sealed record Attempt(NodeNeed Need, Failure? Failure)
     {

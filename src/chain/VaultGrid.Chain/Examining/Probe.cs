@@ -28,6 +28,9 @@ internal sealed class ProbeException(ProbeResult result, string message) : Excep
 {
     public ProbeResult Result => result;
 
+    /// <summary>An earlier need whose fault this is, unless the node has shown that it meets that one.</summary>
+    public NodeNeed? Blames { get; init; }
+
     public static ProbeException Wrong(string seen) => new(ProbeResult.Wrong, seen);
 
     /// <summary>An earlier probe has failed, and this one isn't to blame.</summary>

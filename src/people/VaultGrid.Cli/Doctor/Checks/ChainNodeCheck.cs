@@ -32,12 +32,14 @@ internal static class ChainNodeCheck
         if (node.Problem is null && node.Methods.All(method => method is { Status: ChainCheckText.Ok } or { Result: "untried" }))
         {
             var again = $"run 'vaultgrid chain check {check.Name}' when the node is less busy, or raise its RequestsPerSecond";
-            return ChainCheckText.Faults(node).Select(cause => Finding.Unchecked(subject, cause, again));
+            return ChainCheckText.Faults(node).Select(fault => Finding.Unchecked(subject, fault.Cause, again));
         }
 
-        // Other nodes may make up for this one.
-        var verdict = (check.Status, node.Status) is (ChainCheckText.Failed, ChainCheckText.Failed) ? Verdict.Failed : Verdict.Warning;
         var wayOut = $"mend or replace the blockchain node, and run 'vaultgrid chain check {check.Name}'";
-        return ChainCheckText.Faults(node).Select(cause => new Finding(verdict, subject, cause, wayOut));
+        return ChainCheckText.Faults(node).Select(fault => new Finding(VerdictOf(fault.Status), subject, fault.Cause, wayOut));
+
+        // Other nodes may make up for this one.
+        Verdict VerdictOf(string status) =>
+            (check.Status, status) is (ChainCheckText.Failed, ChainCheckText.Failed) ? Verdict.Failed : Verdict.Warning;
     }
 }

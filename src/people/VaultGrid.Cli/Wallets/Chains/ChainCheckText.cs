@@ -27,14 +27,15 @@ internal static class ChainCheckText
     }
 
     /// <summary>What should be mended at a node.</summary>
-    public static IEnumerable<string> Faults(CheckedNode node) => node.Problem is { } problem ? [problem] : Faults(node.Methods);
+    public static IEnumerable<(string Status, string Cause)> Faults(CheckedNode node) =>
+        node.Problem is { } problem ? [(node.Status, problem)] : Faults(node.Methods);
 
     // Methods that fail for one reason share a line.
-    private static IEnumerable<string> Faults(IEnumerable<CheckedMethod> methods) =>
+    private static IEnumerable<(string Status, string Cause)> Faults(IEnumerable<CheckedMethod> methods) =>
         from method in methods
         where method.Status != Ok
-        group NameOf(method) by (method.Result, method.Detail, method.Consequence) into same
-        select $"{same.Key.Result}: {string.Join(", ", same)}: {same.Key.Detail}. {same.Key.Consequence}".TrimEnd();
+        group NameOf(method) by (method.Status, method.Result, method.Detail, method.Consequence) into same
+        select (same.Key.Status, $"{same.Key.Result}: {string.Join(", ", same)}: {same.Key.Detail}. {same.Key.Consequence}".TrimEnd());
 
     public static string NameOf(CheckedMethod method) => $"{method.Method} {method.Use}".TrimEnd();
 

@@ -83,7 +83,8 @@ internal static class DepositText
 
     public static string WayOut(WatchStatus watch) =>
         "add blockchain nodes that have them, and the watcher reads them by itself; without such nodes, "
-        + $"'vaultgrid wallet reconcile {watch.Account}' shows what is missing, and 'wallet watch --give-up-through {watch.UntracedThrough}' ends the tries";
+        + $"'vaultgrid wallet reconcile {watch.Account}' shows what is missing, "
+        + $"and 'vaultgrid wallet watch {watch.Account} --give-up-through {watch.UntracedThrough}' ends the tries";
 
     /// <summary>What an order to give blocks up has taken off the list.</summary>
     public static string GivenUp(WatchStatus before, WatchStatus after) =>

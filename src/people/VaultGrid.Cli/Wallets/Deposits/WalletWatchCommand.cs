@@ -61,7 +61,7 @@ internal sealed class WalletWatchCommand()
             return;
         foreach (var node in check.Nodes)
         {
-            foreach (var fault in ChainCheckText.Faults(node))
+            foreach (var (_, fault) in ChainCheckText.Faults(node))
                 run.Screen.Progress($"warning: {node.Name}: {fault}");
         }
 

@@ -50,7 +50,8 @@ internal sealed class BitcoinTrial(RpcNode node, ChainSettings settings)
         if (estimate.Member("feerate") is not null)
             return;
         var errors = estimate.Member("errors")?.EnumerateArray().Select(error => error.Text());
-        throw new ProbeException(ProbeResult.Missing, node.Redact(errors?.FirstOrDefault() ?? "it has no estimate"));
+        var words = errors?.FirstOrDefault() is { } first ? $" ({node.Redact(first)})" : "";
+        throw new ProbeException(ProbeResult.Missing, $"it has the method, but no estimate until it has seen more transactions{words}");
     }
 
     private static async Task ReachAsync(Task call)

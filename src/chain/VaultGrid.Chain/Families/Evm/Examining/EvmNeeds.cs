@@ -7,11 +7,13 @@ public static class EvmNeeds
 {
     private const string NoChain = "No deposit is seen, and no payment is followed.";
     private const string NoOrders = "Orders are refused.";
-    private const string NoHashes = "Blocks are named by their numbers instead.";
+    private const string NoBalances = "Deposits of the coin can't be checked, and may stay unread.";
+    private const string NoHashes = "The wallet depends on the same call at a block's number.";
     private const string ByNumber = "at a block's number";
     private const string ByHash = "at a block's hash (EIP-1898)";
 
     private static readonly EvmCall EmptyCall = new(EvmTrial.Nobody);
+    private static readonly NodeNeed RecentBalances = new("eth_getBalance", NeedWeight.Required, NoBalances) { Use = ByNumber };
 
     /// <summary>In the order in which they are tried.</summary>
     public static IEnumerable<NodeNeed> All => Probes.Select(probe => probe.Need);
@@ -33,10 +35,7 @@ public static class EvmNeeds
         ),
         Required("eth_sendRawTransaction", "No payment is sent.", (trial, method) => trial.SendNothingAsync(method)),
         Required("eth_getTransactionReceipt", "No payment is seen to be mined.", (trial, method) => trial.ReadReceiptAsync(method)),
-        Required("eth_getBalance", "Deposits of the coin can't be checked, and may stay unread.", (trial, _) =>
-                trial.Recent.ReadBalancesAsync()
-            )
-            .Called(ByNumber),
+        new(RecentBalances, (trial, _) => trial.Recent.ReadBalancesAsync()),
         Wanted("eth_getTransactionByHash", "A waiting payment looks dropped, and no transaction is adopted by its hash.", (trial, method) =>
             trial.ReadTransactionAsync(method)
         ),
@@ -80,9 +79,9 @@ public static class EvmNeeds
         Optional(
                 "eth_getBalance",
                 "After a long outage and in a rescan, balances stay unread until an archive node is added.",
-                (trial, _) => trial.ReadOldStateAsync()
+                (trial, _) => trial.ReadOldStateAsync(RecentBalances)
             )
-            .Called($"up to {EvmTrial.OldDepth} blocks back"),
+            .Called($"{EvmTrial.OldDepth} blocks back, or at a younger chain's start"),
         // Last, because tracing may take all the time that is left.
         Optional(
                 "debug_traceBlockByHash",

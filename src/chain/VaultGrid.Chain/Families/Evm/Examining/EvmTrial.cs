@@ -50,12 +50,23 @@ internal sealed class EvmTrial(RpcNode node, ChainSettings settings, Cancellatio
         _recent = new(node, await SampleBlock.FindAsync(node, numbers, end));
     }
 
-    public async Task ReadOldStateAsync()
+    /// <summary>On a quiet chain, only an old block can show that a node gives the newest balances for every block.</summary>
+    public async Task ReadOldStateAsync(NodeNeed recentBalances)
     {
         if (_recent is null)
             throw ProbeException.Lacks("block");
         var old = await SampleBlock.FindAsync(node, BlocksFrom(Back(OldDepth)), end);
-        await new StateTrial(node, old).ReadBalancesAsync();
+        var state = new StateTrial(node, old);
+        try
+        {
+            await state.ReadBalancesAsync();
+        }
+        catch (ProbeException failure) when (failure.Result == ProbeResult.Wrong)
+        {
+            if (await state.GivesNewestBalancesAsync())
+                throw new ProbeException(failure.Result, failure.Message) { Blames = recentBalances };
+            throw;
+        }
     }
 
     public Task ReadFinalStateAsync(string method)

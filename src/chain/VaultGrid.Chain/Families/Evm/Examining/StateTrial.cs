@@ -23,6 +23,13 @@ internal sealed class StateTrial(RpcNode node, SampleBlock block)
 
     public Task CallByHashAsync() => CompareAsync(CalledBalancesAsync, Named(block.ParentHash), Named(block.Hash));
 
+    /// <summary>Zeros don't count, since they may stand for a pruned state.</summary>
+    public async Task<bool> GivesNewestBalancesAsync()
+    {
+        var before = await SingleBalancesAsync(ParentNumber);
+        return before.Any(balance => !balance.IsZero) && before.Equals(await SingleBalancesAsync("latest"));
+    }
+
     public async Task ReadNoncesAsync(string method)
     {
         var after = (await node.CallAsync(method, $"{_senders[0]}", Number)).Count();

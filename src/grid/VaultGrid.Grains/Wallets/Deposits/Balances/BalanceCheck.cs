@@ -55,7 +55,13 @@ internal sealed partial class BalanceCheck(
             return UnreadList.Of(block.Number, part);
         return _lack is null
             ? doubted
-            : UnreadList.Of(block.Number, part with { Detail = $"balances can't stand in, as {_lack}; {part.Detail}" });
+            : UnreadList.Of(
+                block.Number,
+                part with
+                {
+                    Detail = $"balances can't stand in, as {_lack}; a node was asked for traces: {part.Detail}",
+                }
+            );
     }
 
     // What an address spent counts as room for deposits, so it is taken on a trace's word only where the address has code to pay with.
