@@ -9,12 +9,13 @@ public sealed class PlanTests
         Assert.All(Enumerable.Range(0, 100).Select(Plan.Draw), plan => Assert.Equal(plan.Steps, Plan.Parse(plan.ToString()).Steps));
 
     [Fact]
-    public void Few_seeds_draw_every_kind_of_step_but_the_scripted_veto()
+    public void Few_seeds_draw_every_kind_of_step_but_the_scripted_ones()
     {
         var seeds = Enumerable.Range(0, 200).Concat(Enumerable.Range(900_000, 200));
         var drawn = seeds.SelectMany(seed => Plan.Draw(seed).Steps, (_, step) => step.Kind);
+        var undrawn = StepKinds.Work.Concat(StepKinds.Mishaps).Except(drawn);
 
-        Assert.Equal(["veto-restore"], StepKinds.Work.Concat(StepKinds.Mishaps).Except(drawn).Select(kind => kind.Name));
+        Assert.Equal(["veto-restore", "mine-first-version"], undrawn.Select(kind => kind.Name));
     }
 
     [Theory]
