@@ -36,7 +36,9 @@ internal static class NotedPayments
     {
         if (stored is null)
             return noted;
-        if (stored.Receipt is not null)
+
+        // Its block may have been lost since, and a replacement sent.
+        if (stored.Receipt is not null && !SharesPlace(stored, noted))
             return null;
         if (noted.State == PaymentState.Dropped)
             return IsEndedBy(stored, noted) ? noted : null;
