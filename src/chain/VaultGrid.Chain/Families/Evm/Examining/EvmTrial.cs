@@ -121,7 +121,9 @@ internal sealed class EvmTrial(RpcNode node, ChainSettings settings, Cancellatio
     // Older nodes name no transaction in a trace.
     public async Task TraceBlockAsync(string method)
     {
-        var traces = await TraceAsync(method, (ref json) => json.Items(CallTrace.ReadItem), $"{Recent.Block.Hash}");
+        // The watcher traces no empty block, so only a ban is looked for then.
+        var hash = Transaction is null ? NoTransaction : $"{Recent.Block.Hash}";
+        var traces = await TraceAsync(method, (ref json) => json.Items(CallTrace.ReadItem), hash);
         ExpectSample("trace", traces?.OfType<CallTrace>().Select(trace => trace.Transaction ?? Transaction) ?? []);
     }
 
