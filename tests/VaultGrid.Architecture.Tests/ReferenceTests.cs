@@ -37,8 +37,10 @@ public sealed class ReferenceTests
         ["VaultGrid.Agent"] = ["VaultGrid.Chain", "VaultGrid.Client", "VaultGrid.Client.Secrets", "VaultGrid.Pkcs11.Contracts"],
         ["VaultGrid.Pkcs11.Contracts"] = [],
         ["VaultGrid.Pkcs11"] = ["VaultGrid.Pkcs11.Contracts"], // it runs inside other people's programs
+        ["VaultGrid.WebConsole"] = ["VaultGrid.Client"],
         ["VaultGrid.Relay"] =
         [
+            "VaultGrid.WebConsole",
             "VaultGrid.Platform",
             "VaultGrid.Telemetry",
             "VaultGrid.Channels",
@@ -57,6 +59,7 @@ public sealed class ReferenceTests
         ["VaultGrid.LocalGrid"] = ["VaultGrid.Chain", "VaultGrid.Ceremony", "VaultGrid.Client", "VaultGrid.Client.Secrets"],
         ["VaultGrid.Cli"] =
         [
+            "VaultGrid.WebConsole",
             "VaultGrid.Agent",
             "VaultGrid.Telemetry",
             "VaultGrid.Dpk",

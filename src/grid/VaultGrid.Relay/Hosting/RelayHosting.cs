@@ -95,7 +95,7 @@ public static class RelayHosting
         OperationEndpoints.MapGrpc(app);
         app.MapOpenApi("/openapi/{documentName}.json");
         HealthResource.Map(app);
-        ConsoleSite.Map(app);
+        ConsoleSite.Map(app).WithMetadata(new OpenToAll());
         ConsoleResource.Map(app);
         return app;
     }

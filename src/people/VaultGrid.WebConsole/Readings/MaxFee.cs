@@ -1,7 +1,7 @@
 using VaultGrid.Crypto.Ethereum;
 using VaultGrid.Model.Effects;
 
-namespace VaultGrid.Relay;
+namespace VaultGrid.WebConsole;
 
 /// <summary>The most that one chain can take in fees under a request's approvals, with raised fees and gap fillers.</summary>
 /// <param name="Chain">The chain's name.</param>

@@ -1,6 +1,6 @@
 using VaultGrid.Crypto.Ethereum;
 
-namespace VaultGrid.Relay;
+namespace VaultGrid.WebConsole;
 
 /// <summary>
 /// A request in plain words. All of it is worked out here from bytes that its hash covers, so that silos and relays further in can't put

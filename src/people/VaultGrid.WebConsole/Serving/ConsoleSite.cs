@@ -1,7 +1,7 @@
 using System.Collections.Frozen;
 using Microsoft.Net.Http.Headers;
 
-namespace VaultGrid.Relay;
+namespace VaultGrid.WebConsole;
 
 /// <summary><c>/console</c>: the files of the folder Site, from this assembly, as they are.</summary>
 internal static class ConsoleSite
@@ -22,8 +22,7 @@ internal static class ConsoleSite
             .ToFrozenDictionary(name => name[Resources.Length..].Replace('\\', '/'), Load)
     );
 
-    public static void Map(IEndpointRouteBuilder endpoints) =>
-        endpoints.MapGet(Root + "/{**file}", ServeAsync).WithMetadata(new OpenToAll());
+    public static IEndpointConventionBuilder Map(IEndpointRouteBuilder endpoints) => endpoints.MapGet(Root + "/{**file}", ServeAsync);
 
     private static Task ServeAsync(HttpContext http)
     {
