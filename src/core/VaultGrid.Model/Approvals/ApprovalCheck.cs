@@ -66,14 +66,10 @@ public static class ApprovalCheck
                 $"{approvals.Count} approvals came with the request; at most {Approval.Limit} are allowed"
             );
 
-        var statement = ApprovalStatement.For(request.Hash);
         var counted = ImmutableArray.CreateBuilder<PolicyAdmin>(approvals.Count);
         foreach (var approval in approvals)
         {
-            if (
-                !One(request, approval, statement, policy, certificates, verify, signatures ?? Verifies, counted)
-                    .Is(out var admin, out var refusal)
-            )
+            if (!One(request, approval, policy, certificates, verify, signatures, counted).Is(out var admin, out var refusal))
                 return refusal;
             counted.Add(admin);
         }
@@ -93,17 +89,13 @@ public static class ApprovalCheck
             : approvers;
     }
 
-    private static bool Verifies(CertificateKey key, ReadOnlySpan<byte> statement, ReadOnlySpan<byte> signature) =>
-        key.VerifiesStatement(statement, signature);
-
     private static Outcome<PolicyAdmin> One(
         RequestDocument request,
         Approval approval,
-        byte[] statement,
         KeyPolicy policy,
         CertificateCache certificates,
         Func<RoleCertificate, Outcome<RoleCertificate>> verify,
-        StatementVerifier signatures,
+        StatementVerifier? signatures,
         ImmutableArray<PolicyAdmin>.Builder counted
     )
     {
@@ -123,7 +115,7 @@ public static class ApprovalCheck
             return policy.Passkeys!.Check(request, passkey, certificate.Key, approval.Signature.Span).Is(out _, out refusal)
                 ? admin
                 : refusal;
-        if (!signatures(certificate.Key, statement, approval.Signature.Span))
+        if (!AdminSignature.Approves(policy, certificate, request, approval.Signature.Span, signatures))
             return new Refusal(RefusalCode.ApprovalInvalid, $"the signature of {admin.Identity} is not over this request");
         return admin;
     }

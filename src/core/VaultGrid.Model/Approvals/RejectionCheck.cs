@@ -34,7 +34,7 @@ public sealed class RejectionCheck(
         var admin = PolicyAdmin.Of(certificate);
         var statement = RejectionStatement.For(request.Hash, rejection.Reason);
         if (policy.Admins.Contains(admin))
-            return certificate.Key.VerifiesStatement(statement, rejection.Signature.Span)
+            return AdminSignature.Verifies(policy, certificate, statement, rejection.Signature.Span)
                 ? admin
                 : Invalid(admin, "it is not over this request and this reason");
 

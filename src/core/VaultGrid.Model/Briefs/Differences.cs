@@ -33,6 +33,7 @@ public static class Differences
         ["tee"] = "TEE clause",
         ["tokens"] = "token",
         ["w"] = "write witnesses",
+        [OwnPasskeyList.Member] = "own passkey",
         [PolicyNames.People] = "name",
         [PolicyNames.Tokens] = "token's name",
     };
@@ -42,7 +43,7 @@ public static class Differences
     {
         ArgumentNullException.ThrowIfNull(before);
         ArgumentNullException.ThrowIfNull(after);
-        var differences = Between(Members(before.ToUtf8()), Members(after.ToUtf8())).Select(Named).Select(WithRole);
+        var differences = Between(Members(before.ToUtf8()), Members(after.ToUtf8())).Select(Named).Select(WithRole).Select(WithCode);
 
         // An empty list of rules forbids everything, and no list allows everything.
         return (before.Rules, after.Rules) switch
@@ -56,6 +57,14 @@ public static class Differences
             (difference.Kind == Difference.Added ? after : before) is var policy
             && policy.Permissions.Any(permission => permission.ToString() == difference.Value && policy.OnlyScreens(permission))
                 ? new(difference.Kind, "screener", difference.Value)
+                : difference;
+
+        Difference WithCode(Difference difference) =>
+            OwnPasskey.TryParse(difference.Value, out var passkey)
+                ? difference with
+                {
+                    Value = PasskeyHosts.Describe(difference.Kind == Difference.Added ? after : before, passkey),
+                }
                 : difference;
 
         Difference Named(Difference difference) =>
@@ -100,6 +109,7 @@ public static class Differences
                 warnings.Add($"{after.Named(admin.Identity)} gets another key: approve only if that person has confirmed its hash to you");
         }
 
+        warnings.AddRange(PasskeyHosts.Warnings(before, after));
         string[] lost =
         [
             .. before.Algorithms.Where(algorithm => !after.Allows(algorithm)).Select(algorithm => algorithm.Name()),

@@ -46,6 +46,11 @@ public sealed record KeyPolicy
     /// </summary>
     public const uint VersionWithScreening = 6;
 
+    /// <summary>
+    /// The version for policies with <c>ownPasskeys</c>. It has the members of version 6, and <c>prices</c> wherever it has rules.
+    /// </summary>
+    public const uint VersionWithOwnPasskeys = 7;
+
     /// <summary>The most clients that a policy may list.</summary>
     public const int PermissionLimit = 64;
 
@@ -100,6 +105,9 @@ public sealed record KeyPolicy
     /// <summary>Which WebAuthn approvals count; null where none does.</summary>
     public PasskeyRules? Passkeys { get; init; }
 
+    /// <summary>The passkeys that count as their administrators' own keys, in ordinal order of their text.</summary>
+    public ImmutableArray<OwnPasskey> OwnPasskeys { get; init; } = [];
+
     /// <summary>The administrators' names, in order of identity. They are only shown.</summary>
     public ImmutableArray<AdminName> Names { get; init; } = [];
 
@@ -119,6 +127,8 @@ public sealed record KeyPolicy
         && CertificateIdentity.Parse(permission.Identity).Is(out var client, out _)
         && Rules?.Screeners.Except(Rules.Rules.SelectMany(rule => rule.Callers)).Contains(client.Name) is true;
 
+    private bool NeedsVersion7 => !OwnPasskeys.IsEmpty;
+
     private bool NeedsScreeningVersion => Rules is { Prices.IsEmpty: false } or { Screeners.IsEmpty: false };
 
     private bool NeedsSweepVersion => Rules is { NeedsSweepVersion: true } || !Names.IsEmpty || !TokenNames.IsEmpty;
@@ -128,11 +138,19 @@ public sealed record KeyPolicy
     /// <summary>True if it lists an administrator's own key, or passkey.</summary>
     public bool Lists(PolicyAdmin admin) => Admins.Contains(admin) || Passkeys?.Find(admin) is not null;
 
+    /// <summary>The own passkeys of an administrator; none for a namesake with another key.</summary>
+    public IEnumerable<OwnPasskey> OwnPasskeysOf(PolicyAdmin admin) =>
+        Admins.Contains(admin) ? OwnPasskeys.Where(passkey => passkey.Identity == admin.Identity) : [];
+
+    /// <summary>The same policy with these own passkeys, put in order.</summary>
+    public KeyPolicy WithOwnPasskeys(IEnumerable<OwnPasskey> passkeys) => this with { OwnPasskeys = OwnPasskeyList.Ordered(passkeys) };
+
     /// <summary>Writes it down; the hash of these bytes names it.</summary>
     public byte[] ToUtf8()
     {
         var version =
-            NeedsScreeningVersion ? VersionWithScreening
+            NeedsVersion7 ? VersionWithOwnPasskeys
+            : NeedsScreeningVersion ? VersionWithScreening
             : NeedsSweepVersion ? VersionWithSweeps
             : Passkeys is not null ? VersionWithPasskeys
             : Rules is not null ? VersionWithRules
@@ -156,11 +174,13 @@ public sealed record KeyPolicy
                 .AddAll("groups", rules.Groups);
         if (Rules is { Descriptors: { IsEmpty: false } descriptors })
             writer.AddAll("descriptors", descriptors);
-        if (NeedsScreeningVersion)
-            writer.AddAll("prices", Rules!.Prices);
+        if (version >= VersionWithScreening && Rules is not null)
+            writer.AddAll("prices", Rules.Prices);
         if (Rules?.DepositScreener is { } screener)
             writer.Add("depositScreener", (object)screener);
         Passkeys?.AddTo(writer);
+        if (!OwnPasskeys.IsEmpty)
+            writer.AddAll(OwnPasskeyList.Member, OwnPasskeys);
         PolicyNames.AddTo(writer, this);
         return writer.ToUtf8();
     }
@@ -177,7 +197,7 @@ public sealed record KeyPolicy
         if (!CanonicalObject.Parse(utf8, RefusalCode.PolicyMalformed, What).Is(out var document, out var refusal))
             return refusal;
 
-        var reader = new DocumentReader(document, RefusalCode.PolicyMalformed, What, Version, VersionWithScreening);
+        var reader = new DocumentReader(document, RefusalCode.PolicyMalformed, What, Version, VersionWithOwnPasskeys);
         var policy = new KeyPolicy
         {
             KeyId = reader.Parsed<KeyId>("keyId", KeyId.TryParse),
@@ -201,12 +221,15 @@ public sealed record KeyPolicy
                 reader.Version == VersionWithPasskeys || (reader.Version >= VersionWithSweeps && reader.Has("passkeys"))
                     ? PasskeyRules.Take(reader)
                     : null,
+            OwnPasskeys = OwnPasskeyList.Take(reader),
             Names = PolicyNames.TakePeople(reader),
             TokenNames = PolicyNames.TakeTokens(reader),
         };
         if (reader.Version == VersionWithPermissions && !policy.NeedsPermissions)
             reader.Fail("a policy without permissions and refresh is written in version 1");
-        if ((reader.Version == VersionWithScreening) != policy.NeedsScreeningVersion)
+        if ((reader.Version == VersionWithOwnPasskeys) != policy.NeedsVersion7)
+            reader.Fail($"version {VersionWithOwnPasskeys} is for the policies that no earlier version can express, and for no others");
+        if (reader.Version < VersionWithOwnPasskeys && (reader.Version == VersionWithScreening) != policy.NeedsScreeningVersion)
             reader.Fail($"version {VersionWithScreening} is for the policies that have prices or screeners, and for no others");
         if (reader.Version < VersionWithScreening && (reader.Version == VersionWithSweeps) != policy.NeedsSweepVersion)
             reader.Fail(
@@ -317,7 +340,7 @@ public sealed record KeyPolicy
 
         if (Refresh is { } refresh && (refresh < ShortestRefresh || refresh > LongestRefresh))
             return "shares are refreshed every minute at most, and every ten years at least";
-        if ((Rules?.Misfit(this) ?? Passkeys?.Misfit(this) ?? PolicyNames.Misfit(this)) is { } misfit)
+        if ((Rules?.Misfit(this) ?? Passkeys?.Misfit(this) ?? OwnPasskeyList.Misfit(this) ?? PolicyNames.Misfit(this)) is { } misfit)
             return misfit;
         if (KeyId == KeyId.Provisioning && NeedsPermissions)
             return "the provisioning policy permits clients nothing";

@@ -20,7 +20,7 @@ public static class VerdictCheck
             policy.CheckPermission(signer, KeyOperations.Sign).Refusal is null
             && policy.Rules?.Screeners.Contains(signer.Identity.Name) is true;
         return isNamed
-            ? Verify(signer, statement, signature).Then<string>(_ => signer.Identity.Name)
+            ? Verify(policy, signer, statement, signature).Then<string>(_ => signer.Identity.Name)
             : new Refusal(
                 RefusalCode.ApprovalStranger,
                 $"{signer.Identity} with this key is no screener of the policy of '{policy.KeyId}'"
@@ -33,17 +33,17 @@ public static class VerdictCheck
         ArgumentNullException.ThrowIfNull(policy);
         ArgumentNullException.ThrowIfNull(signer);
         return signer.Role == CertificateRole.Admin && policy.Admins.Contains(PolicyAdmin.Of(signer))
-            ? Verify(signer, statement, signature)
+            ? Verify(policy, signer, statement, signature)
             : new Refusal(
                 RefusalCode.ApprovalStranger,
                 $"{signer.Identity} with this key is not among the administrators of '{policy.KeyId}'"
             );
     }
 
-    private static Outcome<Done> Verify(RoleCertificate signer, VerdictStatement statement, ReadOnlySpan<byte> signature)
+    private static Outcome<Done> Verify(KeyPolicy policy, RoleCertificate signer, VerdictStatement statement, ReadOnlySpan<byte> signature)
     {
         ArgumentNullException.ThrowIfNull(statement);
-        return signer.Key.VerifiesStatement(statement.ToBytes(), signature)
+        return AdminSignature.Verifies(policy, signer, statement.ToBytes(), signature)
             ? default(Done)
             : new Refusal(RefusalCode.ApprovalInvalid, $"the signature of {signer.Identity} is not over this sheet and this verdict");
     }

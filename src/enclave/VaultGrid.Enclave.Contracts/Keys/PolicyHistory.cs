@@ -4,8 +4,8 @@ namespace VaultGrid.Enclave.Contracts;
 
 /// <summary>Selects the policy changes that a key's evidence keeps, so that its size does not grow with their number.</summary>
 /// <remarks>
-/// Kept are the newest changes, and each <em>handover</em> (a change of the administrators or their quorum) with the change before it.
-/// Between two handovers the same quorum approves every policy, so a verifier can skip the changes that were left out.
+/// Kept are the newest changes, and each <em>handover</em> (of administrators, their own passkeys or their quorum) with the change before
+/// it. Between two handovers the same quorum approves every policy, so a verifier can skip the changes that were left out.
 /// Every gap is followed by two consecutive changes: the first shows under which policy the second was approved.
 /// The oldest handovers are dropped too. Only those who have the key can vouch for what follows them: the sender of a copy, or f + 1
 /// holders of a shared key (<see cref="PolicyVoucher"/>).
@@ -23,7 +23,7 @@ public static class PolicyHistory
     {
         ArgumentNullException.ThrowIfNull(one);
         ArgumentNullException.ThrowIfNull(other);
-        return one.Quorum == other.Quorum && one.Admins.SequenceEqual(other.Admins);
+        return one.Quorum == other.Quorum && one.Admins.SequenceEqual(other.Admins) && one.OwnPasskeys.SequenceEqual(other.OwnPasskeys);
     }
 
     /// <summary>The encoded size of a record, in bytes.</summary>

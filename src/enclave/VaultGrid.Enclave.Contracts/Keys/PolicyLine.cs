@@ -42,11 +42,10 @@ public static class PolicyLine
         )
             return false;
 
-        var statement = ApprovalStatement.For(document.Hash);
         var approvers = change
             .Approvals.Select(approval =>
                 certificates.Parse(approval.Certificate.Span).Is(out var signer, out _)
-                && signer.Key.VerifiesStatement(statement, approval.Signature.Span)
+                && AdminSignature.Approves(before, signer, document, approval.Signature.Span)
                     ? signer.Key.Hash
                     : default
             )

@@ -109,7 +109,7 @@ internal sealed class ApprovalScreen(AuthoritiesView authorities, PolicyView pol
             return new Refusal(RefusalCode.ApprovalMalformed, $"a request gathers at most {Approval.Limit} approvals");
         if (passkey is not null && passkeys!.Check(request, passkey, certificate.Key, approval.Signature.Span).Refusal is { } unfit)
             return unfit;
-        if (passkey is null && !certificate.Key.VerifiesStatement(ApprovalStatement.For(request.Hash), approval.Signature.Span))
+        if (passkey is null && !AdminSignature.Approves(policy, certificate, request, approval.Signature.Span))
             return new Refusal(RefusalCode.ApprovalInvalid, $"the signature of {admin.Identity} is not over this request");
         sightings.Note(certificate, time.GetUtcNow());
         return new Gathered(gathered.Approvals.Add(approval), gathered.Admins.Add(admin));

@@ -18,7 +18,7 @@ internal sealed class KeyPasskeysCommand()
     );
     private readonly Option<string[]> _remove = Inputs.Repeated(
         "--remove WHOSE",
-        "An administrator's number for all their passkeys, or the hash of one as 'key show' prints it; may be given again"
+        "An administrator's number for all their passkeys, or the hash or code of one as 'key show' prints it; may be given again"
     );
 
     private readonly Option<uint?> _beside = Inputs.Optional<uint?>(
@@ -44,8 +44,8 @@ internal sealed class KeyPasskeysCommand()
             Beside = run.Get(_beside) is { } beside ? int.CreateSaturating(beside) : before.Beside,
             IsDeviceBound = run.Get(_kind) is { } kind ? kind == "device-bound" : before.IsDeviceBound,
         };
-        var kept = before.Keys.Except(run.Get(_remove).SelectMany(whose => Named(before, whose)));
-        var changed = key.Policy with { Passkeys = rules.For(added.UnionBy(kept, passkey => passkey.Holder)) };
+        var kept = Without(key.Policy, run.Get(_remove));
+        var changed = kept with { Passkeys = rules.For(added.UnionBy(kept.Passkeys?.Keys ?? [], passkey => passkey.Holder)) };
         if (changed == key.Policy)
             throw CommandEndedException.Usage(
                 "this changes nothing",
@@ -59,18 +59,22 @@ internal sealed class KeyPasskeysCommand()
         );
     }
 
-    private static List<Passkey> Named(PasskeyRules rules, string whose) =>
-        rules
-            .Keys.Where(passkey =>
-                passkey.Holder.Key.ToString() == whose || passkey.Holder.Identity.EndsWith($"/{whose}", StringComparison.Ordinal)
-            )
-            .ToList()
-            is { Count: > 0 } named
-            ? named
-            : throw CommandEndedException.Usage(
-                $"the policy lists no passkey '{whose}'",
-                "'vaultgrid key show' prints those that it lists"
-            );
+    private static KeyPolicy Without(KeyPolicy policy, string[] removed)
+    {
+        if (removed.FirstOrDefault(one => Filtered(policy, one) == policy) is { } whose)
+            throw CommandEndedException.Usage($"the policy lists no passkey '{whose}'", "'vaultgrid key show' prints those that it lists");
+        return removed.Aggregate(policy, Filtered);
+    }
+
+    private static KeyPolicy Filtered(KeyPolicy policy, string whose)
+    {
+        bool Stays(string identity, string name) => name != whose && !identity.EndsWith($"/{whose}", StringComparison.Ordinal);
+        return policy with
+        {
+            Passkeys = policy.Passkeys?.For(policy.Passkeys.Keys.Where(one => Stays(one.Holder.Identity, one.Holder.Key.ToString()))),
+            OwnPasskeys = [.. policy.OwnPasskeys.Where(one => Stays(one.Identity, one.Code))],
+        };
+    }
 
     // People paste the whole address of the page.
     private string Origin(Invocation run) =>

@@ -78,6 +78,7 @@ internal sealed class PolicyOptions(bool isFirst) : OptionGroup
             Names = AdminNames.Read(run.Get(_names), admins, policy),
             TokenNames = run.IsGiven(_tokens) ? PolicyInputs.ReadTokenNames(run.Get(_tokens)) : policy.TokenNames,
             Passkeys = PolicyInputs.KeptPasskeys(policy, admins),
+            OwnPasskeys = policy.WithOwnPasskeys(admins.SelectMany(policy.OwnPasskeysOf)).OwnPasskeys,
             Algorithms = algorithms.IsEmpty ? policy.Algorithms : algorithms,
             Paths = run.IsGiven(_paths) ? PolicyInputs.ReadPaths(run.Get(_paths)) : policy.Paths,
             Permissions = run.IsGiven(_clients) ? PermitOption.Read(run.Get(_clients), kind) : policy.Permissions,

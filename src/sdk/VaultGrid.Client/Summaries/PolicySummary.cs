@@ -59,6 +59,7 @@ public static class PolicySummary
         }
 
         lines.AddRange(policy.TokenNames.Select(token => new SummaryLine("token's name", token.ToString())));
+        lines.AddRange(policy.OwnPasskeys.Select(passkey => new SummaryLine("own passkey", PasskeyHosts.Describe(policy, passkey))));
         if (policy.Passkeys is { } passkeys)
         {
             lines.AddRange(passkeys.Keys.Select(passkey => new SummaryLine("passkey", passkey.ToString())));
@@ -77,6 +78,7 @@ public static class PolicySummary
                 );
         }
 
+        lines.AddRange(PasskeyHosts.Warnings(policy).Select(warning => new SummaryLine("warning", warning)));
         if (policy.Algorithms.Any(SigningAlgorithms.SignsDigest))
             lines.Add(new SummaryLine("warning", "raw digests are allowed: nobody can see what such a signature does"));
         return lines;
