@@ -23,7 +23,9 @@ internal sealed class GridConnection : IDisposable
         Keys = pins is null
             ? new KeyDirectory(Unverified, Identity, Authorities, time)
             : new KeyDirectory(Unverified, Identity, Authorities, time, pins);
-        Grid = new VaultGridClient(new VerifyingTransport(transport, Unverified, Keys.Verifier, Identity, logger));
+        Grid = new VaultGridClient(new VerifyingTransport(transport, Unverified, Keys.Verifier, Identity, NotVerified));
+
+        void NotVerified(string operation, Refusal refusal) => Log.NotVerified(logger, operation, refusal);
     }
 
     public KnownAuthorities Authorities { get; }

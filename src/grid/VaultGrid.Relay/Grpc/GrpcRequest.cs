@@ -32,7 +32,7 @@ internal sealed class GrpcRequest(HttpContext http, GrpcMethod method, JsonObjec
         var json = new ArrayBufferWriter<byte>();
         using (var writer = new Utf8JsonWriter(json))
             Body().WriteTo(writer);
-        return Task.FromResult(BodyReader.Parse(new ReadOnlySequence<byte>(json.WrittenMemory), type));
+        return Task.FromResult(RequestBody.Parse(new ReadOnlySequence<byte>(json.WrittenMemory), type));
     }
 
     protected override Task<IResult> AnswerEventsAsync(EventQuery query) => Task.FromResult<IResult>(new EventStream(query));

@@ -1,17 +1,13 @@
 using System.Buffers;
 using System.IO.Pipelines;
 using System.Net.Http.Headers;
-using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
-using VaultGrid.Model.Json;
 
 namespace VaultGrid.Relay;
 
 /// <summary>Reads a body: whole, within size and time, and JSON strictly.</summary>
 internal static class BodyReader
 {
-    private const int PathMax = 100;
-
     public static async Task<Outcome<T>> ReadAsync<T>(HttpContext http, JsonTypeInfo<T> type)
         where T : notnull
     {
@@ -24,7 +20,7 @@ internal static class BodyReader
         return await ReadWholeAsync(
             http,
             received => received.Length > limits.RequestBody ? TooLarge(limits) : null,
-            body => Parse(body, type)
+            body => RequestBody.Parse(body, type)
         );
     }
 
@@ -89,40 +85,6 @@ internal static class BodyReader
             ? null
             : new(RefusalCode.InputMalformed, "this resource takes no body");
 
-    public static Outcome<T> Parse<T>(ReadOnlySequence<byte> body, JsonTypeInfo<T> type)
-        where T : notnull
-    {
-        try
-        {
-            var reader = new Utf8JsonReader(body, new JsonReaderOptions { MaxDepth = VaultGridJson.DepthMax });
-            var value = JsonSerializer.Deserialize(ref reader, type);
-            if (value is null)
-                return Malformed("it is null");
-
-            // Throws where anything follows the JSON text.
-            _ = reader.Read();
-            return value;
-        }
-        catch (WireFormatException failure)
-        {
-            return Malformed($"at {Where(failure)}: {failure.Expected}");
-        }
-        catch (JsonException failure)
-        {
-            // The serializer's own words name types of this program: they stay here.
-            var fault = MissingMembers.At(failure.Path ?? "$", body, type) switch
-            {
-                [] => "it is not JSON, or a member is unknown, missing, doubled or of another type than /openapi/v1.json says",
-                [var member] => $"the member '{member}' is missing",
-                var members => $"the members '{string.Join("', '", members)}' are missing",
-            };
-            return Malformed($"at {Where(failure)} {fault}");
-        }
-    }
-
-    private static string Where(JsonException failure) =>
-        failure.Path is { Length: > 0 and <= PathMax } path && PlainText.IsPlain(path) ? path : "$";
-
     private static bool IsJson(HttpRequest request) =>
         MediaTypeHeaderValue.TryParse(request.ContentType, out var type)
         && string.Equals(type.MediaType, "application/json", StringComparison.OrdinalIgnoreCase)
@@ -130,6 +92,4 @@ internal static class BodyReader
         && request.Headers.ContentEncoding.Count == 0;
 
     private static Refusal TooLarge(RelayLimits limits) => new(RefusalCode.InputTooLarge, $"a body has at most {limits.RequestBody} bytes");
-
-    private static Refusal Malformed(string why) => new(RefusalCode.InputMalformed, $"the body can't be taken: {why}");
 }

@@ -1,19 +1,19 @@
 using VaultGrid.Client.Operations;
 
-namespace VaultGrid.Client.Hosting;
+namespace VaultGrid.Client;
 
 /// <summary>Verifies each order, and each address at which the wallet says it is paid, so that no program can forget to.</summary>
 /// <param name="next">The way to the grid.</param>
 /// <param name="grid">The same, as a client.</param>
 /// <param name="verifier">Null without pins: answers are then only compared with what was asked.</param>
 /// <param name="identity">Signs that a request was compared.</param>
-/// <param name="logger">Told of what is not verified.</param>
+/// <param name="onUnverified">Told the id of an operation whose answer is not verified, and why.</param>
 internal sealed class VerifyingTransport(
     IOperationTransport next,
     IVaultGrid grid,
     GridVerifier? verifier,
     TlsIdentity identity,
-    ILogger logger
+    Action<string, Refusal> onUnverified
 ) : IOperationTransport
 {
     private readonly OrderVerifier _orders = new(grid, verifier) { Requester = identity };
@@ -32,7 +32,7 @@ internal sealed class VerifyingTransport(
         {
             var ordered = await ordering.ConfigureAwait(false);
             if (ordered.Refusal is { Code: RefusalCode.GridUnverified } difference)
-                Log.NotVerified(logger, operation.Id, difference);
+                onUnverified(operation.Id, difference);
             return ordered;
         }
 
@@ -42,7 +42,7 @@ internal sealed class VerifyingTransport(
             || await VerifyAsync(arguments, answer, cancellationToken).ConfigureAwait(false) is not { } refusal
         )
             return outcome;
-        Log.NotVerified(logger, operation.Id, refusal);
+        onUnverified(operation.Id, refusal);
         return refusal;
     }
 

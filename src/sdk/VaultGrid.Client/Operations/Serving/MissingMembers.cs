@@ -2,8 +2,9 @@ using System.Buffers;
 using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
+using VaultGrid.Client.Json;
 
-namespace VaultGrid.Relay;
+namespace VaultGrid.Client;
 
 /// <summary>
 /// Finds the required members that a refused body lacks. The serializer names them only in text that also names our types.

@@ -1,9 +1,13 @@
-namespace VaultGrid.Relay;
+using System.Net;
+
+namespace VaultGrid.Client;
 
 /// <summary>The HTTP status of every refusal, in one table. Callers decide by the code; the status is for what stands between.</summary>
 internal static class ProblemStatus
 {
-    public static int Of(RefusalCode code) =>
+    public static int Of(RefusalCode code) => (int)StatusOf(code);
+
+    private static HttpStatusCode StatusOf(RefusalCode code) =>
         code switch
         {
             RefusalCode.InputMalformed
@@ -18,9 +22,9 @@ internal static class ProblemStatus
             or RefusalCode.FileMalformed
             or RefusalCode.TrustMalformed
             or RefusalCode.DomainMalformed
-            or RefusalCode.CallMalformed => StatusCodes.Status400BadRequest,
+            or RefusalCode.CallMalformed => HttpStatusCode.BadRequest,
 
-            RefusalCode.CallerUnauthenticated => StatusCodes.Status401Unauthorized,
+            RefusalCode.CallerUnauthenticated => HttpStatusCode.Unauthorized,
 
             RefusalCode.CallerRefused
             or RefusalCode.ApprovalInvalid
@@ -34,7 +38,7 @@ internal static class ProblemStatus
             or RefusalCode.TrustQuorum
             or RefusalCode.TrustBootstrap
             or RefusalCode.CallInvalid
-            or RefusalCode.CallDenied => StatusCodes.Status403Forbidden,
+            or RefusalCode.CallDenied => HttpStatusCode.Forbidden,
 
             RefusalCode.RequestUnknown
             or RefusalCode.KeyUnknown
@@ -44,23 +48,23 @@ internal static class ProblemStatus
             or RefusalCode.TrustUnknown
             or RefusalCode.DomainUnknown
             or RefusalCode.SessionUnknown
-            or RefusalCode.AuditUnknown => StatusCodes.Status404NotFound,
+            or RefusalCode.AuditUnknown => HttpStatusCode.NotFound,
 
-            RefusalCode.ChainUnknown => StatusCodes.Status404NotFound,
-            RefusalCode.ChainReverted or RefusalCode.ChainFunds or RefusalCode.ChainFee => StatusCodes.Status422UnprocessableEntity,
-            RefusalCode.ChainMismatch or RefusalCode.ChainRefused or RefusalCode.ChainProof => StatusCodes.Status502BadGateway,
-            RefusalCode.ChainUnavailable or RefusalCode.ChainDisputed => StatusCodes.Status503ServiceUnavailable,
+            RefusalCode.ChainUnknown => HttpStatusCode.NotFound,
+            RefusalCode.ChainReverted or RefusalCode.ChainFunds or RefusalCode.ChainFee => HttpStatusCode.UnprocessableEntity,
+            RefusalCode.ChainMismatch or RefusalCode.ChainRefused or RefusalCode.ChainProof => HttpStatusCode.BadGateway,
+            RefusalCode.ChainUnavailable or RefusalCode.ChainDisputed => HttpStatusCode.ServiceUnavailable,
 
-            RefusalCode.DpkUnknown => StatusCodes.Status404NotFound,
+            RefusalCode.DpkUnknown => HttpStatusCode.NotFound,
             RefusalCode.DpkRevoked or RefusalCode.DpkTaken or RefusalCode.DpkReplaced or RefusalCode.DpkReplayed =>
-                StatusCodes.Status409Conflict,
+                HttpStatusCode.Conflict,
             RefusalCode.DpkForged or RefusalCode.DpkExpired or RefusalCode.DpkUnpaid or RefusalCode.DpkControl or RefusalCode.DpkGateway =>
-                StatusCodes.Status403Forbidden,
-            RefusalCode.DpkHandshake or RefusalCode.DpkUnreachable => StatusCodes.Status502BadGateway,
+                HttpStatusCode.Forbidden,
+            RefusalCode.DpkHandshake or RefusalCode.DpkUnreachable => HttpStatusCode.BadGateway,
 
-            RefusalCode.GridUnverified => StatusCodes.Status502BadGateway,
+            RefusalCode.GridUnverified => HttpStatusCode.BadGateway,
 
-            RefusalCode.InputTimeout => StatusCodes.Status408RequestTimeout,
+            RefusalCode.InputTimeout => HttpStatusCode.RequestTimeout,
 
             RefusalCode.RequestConflict
             or RefusalCode.RequestRejected
@@ -85,17 +89,17 @@ internal static class ProblemStatus
             or RefusalCode.TrustRetired
             or RefusalCode.CallReplayed
             or RefusalCode.SessionConflict
-            or RefusalCode.SessionAlarmed => StatusCodes.Status409Conflict,
+            or RefusalCode.SessionAlarmed => HttpStatusCode.Conflict,
 
-            RefusalCode.WalletConflict or RefusalCode.WalletLimit => StatusCodes.Status409Conflict,
-            RefusalCode.WalletPayee or RefusalCode.WalletSignature => StatusCodes.Status422UnprocessableEntity,
+            RefusalCode.WalletConflict or RefusalCode.WalletLimit => HttpStatusCode.Conflict,
+            RefusalCode.WalletPayee or RefusalCode.WalletSignature => HttpStatusCode.UnprocessableEntity,
 
-            RefusalCode.CursorUnknown or RefusalCode.CursorExpired or RefusalCode.WebhookConflict => StatusCodes.Status409Conflict,
-            RefusalCode.WebhookSignature => StatusCodes.Status422UnprocessableEntity,
+            RefusalCode.CursorUnknown or RefusalCode.CursorExpired or RefusalCode.WebhookConflict => HttpStatusCode.Conflict,
+            RefusalCode.WebhookSignature => HttpStatusCode.UnprocessableEntity,
 
-            RefusalCode.InputTooLarge => StatusCodes.Status413PayloadTooLarge,
+            RefusalCode.InputTooLarge => HttpStatusCode.RequestEntityTooLarge,
 
-            RefusalCode.InputUnsupported => StatusCodes.Status415UnsupportedMediaType,
+            RefusalCode.InputUnsupported => HttpStatusCode.UnsupportedMediaType,
 
             RefusalCode.RequestExpired
             or RefusalCode.RequestExpiryTooFar
@@ -116,9 +120,9 @@ internal static class ProblemStatus
             or RefusalCode.DomainInvalid
             or RefusalCode.DomainForeign
             or RefusalCode.DomainUse
-            or RefusalCode.CallExpired => StatusCodes.Status422UnprocessableEntity,
+            or RefusalCode.CallExpired => HttpStatusCode.UnprocessableEntity,
 
-            RefusalCode.AuditRate or RefusalCode.CallerRate => StatusCodes.Status429TooManyRequests,
+            RefusalCode.AuditRate or RefusalCode.CallerRate => HttpStatusCode.TooManyRequests,
 
             // The silo and an enclave, or two enclaves, don't understand each other: nothing the caller sent.
             RefusalCode.FrameMalformed
@@ -126,7 +130,7 @@ internal static class ProblemStatus
             or RefusalCode.FrameVersion
             or RefusalCode.JoinReplayed
             or RefusalCode.JoinMismatch
-            or RefusalCode.SessionMismatch => StatusCodes.Status502BadGateway,
+            or RefusalCode.SessionMismatch => HttpStatusCode.BadGateway,
 
             RefusalCode.EnclaveFault
             or RefusalCode.KeyBroken
@@ -135,7 +139,7 @@ internal static class ProblemStatus
             or RefusalCode.StoreSealed
             or RefusalCode.StoreVersion
             or RefusalCode.AuditTampered
-            or RefusalCode.AuditTruncated => StatusCodes.Status500InternalServerError,
+            or RefusalCode.AuditTruncated => HttpStatusCode.InternalServerError,
 
             RefusalCode.EnclaveDetached
             or RefusalCode.EnclaveBusy
@@ -143,7 +147,7 @@ internal static class ProblemStatus
             or RefusalCode.GridOverloaded
             or RefusalCode.GridUnavailable
             or RefusalCode.ChannelWaiting
-            or RefusalCode.SessionAborted => StatusCodes.Status503ServiceUnavailable,
+            or RefusalCode.SessionAborted => HttpStatusCode.ServiceUnavailable,
 
             _ => throw new ArgumentOutOfRangeException(nameof(code), code, "This code has no status yet: give it one."),
         };
