@@ -8,7 +8,7 @@ internal sealed class QueryFilter : IEndpointFilter
         var http = context.HttpContext;
         var known = http.GetEndpoint()?.Metadata.GetMetadata<QueryMembers>()?.Names ?? [];
         var given = http.Request.Query.Select(member => (member.Key, member.Value.Count));
-        return RequestQuery.Check(given, known) is { } refusal ? new ProblemResult(refusal) : await next(context);
+        return StrictQuery.Check(given, known) is { } refusal ? new ProblemResult(refusal) : await next(context);
     }
 }
 

@@ -1,7 +1,7 @@
 namespace VaultGrid.Client;
 
 /// <summary>Checks the query of a request: a misspelt filter must not list everything.</summary>
-internal static class RequestQuery
+internal static class StrictQuery
 {
     /// <summary>Refuses members that a resource doesn't have, and those that stand twice.</summary>
     public static Refusal? Check(IEnumerable<(string Name, int Count)> given, IReadOnlyList<string> known)
