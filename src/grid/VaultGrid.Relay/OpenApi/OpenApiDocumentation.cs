@@ -36,6 +36,7 @@ internal static class OpenApiDocumentation
                     };
                     document.Servers = [];
                     TextForms.AllowNull(document);
+                    PortableSchemas.Apply(document);
                     UnwrapDescriptions(document);
                     Examples.AddTo(document);
                     AddSecurity(document);

@@ -21,11 +21,7 @@ internal static class TextForms
         [typeof(RequestId)] = new(Uuid, "A request id.", SomeUuid),
         [typeof(TrustId)] = new(Uuid, "A lineage's id.", SomeUuid),
         [typeof(DomainId)] = new(Uuid, "A Domain's id.", SomeUuid),
-        [typeof(DateTimeOffset)] = new(
-            @"^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9:]{8}(\.[0-9]{1,7})?Z$",
-            "A time, RFC 3339 in UTC.",
-            "2026-01-31T12:00:00Z"
-        ),
+        [typeof(DateTimeOffset)] = new(TimeConverter.Pattern, "A time in RFC 3339. Answers are in UTC.", "2026-01-31T12:00:00Z"),
     };
 
     public static OpenApiSchema SchemaOf<T>()
