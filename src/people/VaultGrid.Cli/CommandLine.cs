@@ -90,6 +90,7 @@ internal static class CommandLine
             ("threshold", ThresholdCommands.Group),
             ("audit", AuditCommands.Group),
             ("approve", () => new ApproveCommand()),
+            ("approver", () => new Approvers.ApproverCommand()),
             ("reject", () => new RejectCommand()),
             ("sign", () => new SignCommand()),
             ("verify", () => VerifyCommands.Group(new RegistryCheck())),

@@ -38,6 +38,10 @@ public sealed class CallerRights
     /// <summary>Nothing.</summary>
     public static CallerRights None(CertificateIdentity caller) => new(NameOf(caller), [], null);
 
+    /// <summary>These rights in place of the caller's own. A relay that forwards the call still limits them.</summary>
+    public CallerRights Only(Right rights, IEnumerable<RightsScope> scopes) =>
+        new(_caller, [.. scopes.Select(scope => new Grant(rights, _caller, scope))], _relay);
+
     /// <summary>True where the caller has all of these rights on something.</summary>
     public bool Has(Right rights, RightsScope on) => On(on).HasFlag(rights);
 

@@ -23,7 +23,7 @@ internal static class ConsoleResource
             Task.FromResult(Results.Json(http.Features.Get<Caller>()!.Identity.Uri, Json.Value.String))
         );
         Add(HttpMethods.Get, "/requests/{id}", http =>
-            http.AnswerAsync(Json.Value.RequestReading, async (grid, cancel) =>
+            http.AnswerAsync(ReadingJson.Pages.RequestReading, async (grid, cancel) =>
                 Ids.ParseRequest(Id(http)).Is(out var id, out var refusal) ? await RequestReading.AskAsync(grid, id, cancel) : refusal
             )
         );
@@ -35,7 +35,7 @@ internal static class ConsoleResource
             )
         );
         Add(HttpMethods.Post, "/policy", http =>
-            http.AnswerAsync(VaultGridJson.Requests.DocumentSubmission, Json.Value.SummaryLineArray, (_, body, _) =>
+            http.AnswerAsync(VaultGridJson.Requests.DocumentSubmission, ReadingJson.Pages.SummaryLineArray, (_, body, _) =>
                 Task.FromResult(KeyPolicy.Parse(body.Document.Span).Then<SummaryLine[]>(policy => PolicySummary.Of(policy).ToArray()))
             )
         );
@@ -86,9 +86,7 @@ internal static class ConsoleResource
 /// <summary>An administrator's certificate that counts now.</summary>
 internal sealed record CertifiedAdmin(string Identity, Hash256 Key, DateTimeOffset NotAfter);
 
-[JsonSerializable(typeof(RequestReading))]
 [JsonSerializable(typeof(AuditVerdict))]
 [JsonSerializable(typeof(CertifiedAdmin))]
-[JsonSerializable(typeof(SummaryLine[]))]
 [JsonSourceGenerationOptions(GenerationMode = JsonSourceGenerationMode.Metadata)]
 internal sealed partial class ConsoleJson : JsonSerializerContext;

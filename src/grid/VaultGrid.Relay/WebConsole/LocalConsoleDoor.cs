@@ -1,16 +1,11 @@
-using System.Security.Cryptography;
-using System.Text;
-
 namespace VaultGrid.Relay;
 
-/// <summary>
-/// Who calls at the port of <see cref="LocalConsole"/>. The token travels in a header: a cookie would go to every port of localhost.
-/// </summary>
+/// <summary>Who calls at the port of <see cref="LocalConsole"/>.</summary>
 internal sealed class LocalConsoleDoor
 {
     private const int ShortestToken = 32;
 
-    private readonly (int Port, Caller Caller, byte[] Authorization)? _open;
+    private readonly (int Port, Caller Caller, ConsoleToken Token)? _open;
 
     /// <exception cref="RelayStartException">The settings or the token won't do.</exception>
     public LocalConsoleDoor(RelayOptions options)
@@ -26,18 +21,16 @@ internal sealed class LocalConsoleDoor
             throw new RelayStartException(
                 $"{console.TokenFile} is no token of {ShortestToken} or more letters and digits: 'openssl rand -hex 32' makes one"
             );
-        _open = (console.Port, new Caller(client, Relay: null), Digest($"Bearer {token}"));
+        _open = (console.Port, new Caller(client, Relay: null), new ConsoleToken(token));
     }
 
     public bool Serves(HttpContext http) => http.Connection.LocalPort == _open?.Port;
 
     public Outcome<Caller> Check(HttpRequest request) =>
-        _open is { } open && CryptographicOperations.FixedTimeEquals(Digest(request.Headers.Authorization.ToString()), open.Authorization)
+        _open is { } open && open.Token.Admits(request)
             ? open.Caller
             : new Refusal(
                 RefusalCode.CallerUnauthenticated,
                 "open the console by its whole address, which ends in #token=…; 'vaultgrid grid up' prints it"
             );
-
-    private static byte[] Digest(string text) => SHA256.HashData(Encoding.UTF8.GetBytes(text));
 }

@@ -41,7 +41,8 @@ public static class Approver
         return Sign(statement.ToBytes(), certificate, key);
     }
 
-    private static Outcome<byte[]> Sign(byte[] statement, RoleCertificate certificate, SigningKey key)
+    /// <summary>Checks that a certificate is an administrator's, and the key is its own.</summary>
+    public static Outcome<Done> CheckSigner(RoleCertificate certificate, SigningKey key)
     {
         ArgumentNullException.ThrowIfNull(certificate);
         ArgumentNullException.ThrowIfNull(key);
@@ -50,6 +51,9 @@ public static class Approver
         if (!key.Public.Equals(certificate.Key))
             return new Refusal(RefusalCode.CertificateKey, $"the key is not the key of {certificate}");
 
-        return key.SignStatement(statement);
+        return default(Done);
     }
+
+    private static Outcome<byte[]> Sign(byte[] statement, RoleCertificate certificate, SigningKey key) =>
+        CheckSigner(certificate, key).Then<byte[]>(_ => key.SignStatement(statement));
 }

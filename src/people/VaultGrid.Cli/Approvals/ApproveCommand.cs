@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
 using VaultGrid.Ceremony.Approvals;
-using VaultGrid.Cli.Backups;
 using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Requests;
 
@@ -39,14 +38,7 @@ internal sealed class ApproveCommand()
     protected override async Task<Report> DecideAsync(Invocation run, Sitting sitting, PendingRequest request, bool submits)
     {
         CheckHash(run, request);
-        RestorePins.Check(run, request.File);
-        if (request.Status is { State: not "open" } closed && !(request.TakesLateApprovals && closed.State is "done" or "expired"))
-            throw CommandEndedException.Refused(
-                new Refusal(
-                    RefusalCode.StateConflict,
-                    $"request {request.Id} is {closed.State}{(closed.Refusal is { } why ? $": {why.Detail}" : "")}"
-                )
-            );
+        request.CheckApprovable(run);
 
         var (approval, isSignOnly) = run.IsGiven(Admin.Signature) ? (TakeIn(run, request), false) : await SignAsync(run, sitting, request);
         var identity = ApprovalFile.CertificateOf(approval).Identity;

@@ -91,11 +91,10 @@ internal abstract class DecisionCommand(string name, string noun, string descrip
         var request = IdOf(argument) is { } id
             ? await PendingRequest.FetchAsync(run, id)
             : new PendingRequest(RequestFile.Read(argument, run.Get(_document)), null) { Path = argument };
-        var inTime = request.File.Request.CheckTime(run.Now);
-        if (request.TakesLateApprovals && inTime.Refusal?.Code == RefusalCode.RequestExpired)
+        if (request.IsLate(run.Now))
             run.Screen.Progress("note: the request has expired: an approval counts only if other sites have carried it out");
         else
-            _ = inTime.OrEnd(argument);
+            _ = request.File.Request.CheckTime(run.Now).OrEnd(argument);
         return await DecideAsync(run, sitting, request, submits: run.Get(Submit) || run.Get(Out) is null);
     }
 

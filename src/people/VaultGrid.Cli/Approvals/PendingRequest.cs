@@ -1,3 +1,4 @@
+using VaultGrid.Cli.Backups;
 using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Requests;
 using VaultGrid.Client;
@@ -18,6 +19,24 @@ internal sealed record PendingRequest(RequestFile File, RequestStatus? Status)
 
     /// <summary>True for a deletion or replacement across sites, which a site may approve after the others have carried it out.</summary>
     public bool TakesLateApprovals => File.Request.Request is (DeleteKeyRequest or RepairShareRequest) and { Policies: not null };
+
+    public bool TakesApprovals => Status is null or { State: "open" } || (TakesLateApprovals && Status.State is "done" or "expired");
+
+    /// <summary>True where it has expired, and takes approvals all the same.</summary>
+    public bool IsLate(DateTimeOffset now) => TakesLateApprovals && File.Request.CheckTime(now).Refusal?.Code == RefusalCode.RequestExpired;
+
+    /// <summary>Stops at a request that is closed, or that would go back behind the user's pins.</summary>
+    public void CheckApprovable(Invocation run)
+    {
+        RestorePins.Check(run, File);
+        if (!TakesApprovals && Status is { } closed)
+            throw CommandEndedException.Refused(
+                new Refusal(
+                    RefusalCode.StateConflict,
+                    $"request {Id} is {closed.State}{(closed.Refusal is { } why ? $": {why.Detail}" : "")}"
+                )
+            );
+    }
 
     /// <summary>
     /// Fetches a filed request. Its bytes must hold the id that was asked for, and name the document that came with them.

@@ -13,6 +13,9 @@ namespace VaultGrid.Cli.Keys;
 /// <param name="Shared">Its holders' own word, where nodes generated it together.</param>
 internal sealed record NamedKey(Hash256 Key, string Kind, KeyPolicy Policy, ClusterSet? Clusters, VerifiedKey? Shared)
 {
+    /// <summary>A cluster that holds it.</summary>
+    public ClusterId Cluster { get; private init; }
+
     public static async Task<NamedKey> FindAsync(Invocation run, ClusterId cluster, KeyId name)
     {
         if (await SharedKeyLookup.AmongSitesAsync(run, new KeyReference.Named(name, cluster)) is { } agreed)
@@ -33,7 +36,7 @@ internal sealed record NamedKey(Hash256 Key, string Kind, KeyPolicy Policy, Clus
             KeyPolicy.Parse(status.PolicyDocument.Span).OrEnd("the grid's copy of the policy"),
             clusters,
             null
-        );
+        ) { Cluster = cluster };
     }
 
     // The holders answer for it, not the grid.
@@ -59,7 +62,7 @@ internal sealed record NamedKey(Hash256 Key, string Kind, KeyPolicy Policy, Clus
             _ = run.Verifier?.CheckName(new KeyReference.Named(name, cluster), key.Key, null).OrEnd();
         await SharedKeyLookup.VerifyPolicyAsync(run, key, cluster);
         return key.Birth.KeyId == name
-            ? new NamedKey(key.Key, key.Birth.Kind.Name(), key.Policy, key.Clusters, key)
+            ? new NamedKey(key.Key, key.Birth.Kind.Name(), key.Policy, key.Clusters, key) { Cluster = key.Cluster }
             : throw CommandEndedException.Refused(new Refusal(RefusalCode.KeyUnknown, $"the grid answered for another key than '{name}'"));
     }
 }

@@ -14,6 +14,8 @@ namespace VaultGrid.Cli.Requests;
 /// </summary>
 internal sealed class RequestOptions : OptionGroup
 {
+    private static readonly TimeSpan DefaultLife = TimeSpan.FromHours(24);
+
     public Option<string> Out { get; } = Inputs.Required("--out FILE", "Where the request goes; a document that it names goes beside it");
 
     public Option<string> Purpose { get; } = Inputs.Required("--purpose TEXT", "What it is for, in your words");
@@ -30,7 +32,7 @@ internal sealed class RequestOptions : OptionGroup
     public async Task<RequestTerms> ReadAsync(Invocation run, TimeSpan delay = default)
     {
         _ = OutputFiles.Check(run.Get(Out));
-        var life = run.Get(Expires) ?? TimeSpan.FromHours(24) + delay;
+        var life = run.Get(Expires) ?? DefaultLife + delay;
         if (life > Request.LongestLife)
             throw CommandEndedException.Usage($"--expires is at most {Request.LongestLife.Days}d");
         if (life <= delay)
@@ -42,13 +44,12 @@ internal sealed class RequestOptions : OptionGroup
         if (fault is not null)
             throw CommandEndedException.Usage($"--purpose is one line of at most {Request.PurposeLimit} plain characters; {fault}");
 
-        return new RequestTerms(
-            RequestId.At(run.Now, RandomNumberGenerator.GetBytes(16)),
-            await RevocationsAsync(run),
-            run.Now + life,
-            purpose
-        );
+        var trusted = run.Get(Authorities) is { } path ? CertificateFile.ReadTrusted(path, run.Now) : await FromGridAsync(run);
+        return NewTerms(run, trusted, life, purpose);
     }
+
+    /// <summary>The same without options, for a purpose that was checked.</summary>
+    public static async Task<RequestTerms> DefaultTermsAsync(Invocation run, string purpose) => NewTerms(run, await FromGridAsync(run), DefaultLife, purpose);
 
     /// <summary>Writes the request and its document, and shows both as an approver will see them.</summary>
     public Report Write(Invocation run, Request request, byte[]? document) => Write(run, request, document, new ReadingContext());
@@ -87,29 +88,17 @@ internal sealed class RequestOptions : OptionGroup
     public async Task<Report> WriteChangeAsync(Invocation run, ClusterId cluster, KeyTerms key, KeyPolicy next)
     {
         var terms = await ReadAsync(run);
-        var request = new ChangePolicyRequest
-        {
-            Id = terms.Id,
-            Cluster = key.Clusters?.All[0] ?? cluster,
-            Clusters = key.Clusters,
-            Policy = key.Policy.Hash(),
-            Revocations = terms.Revocations,
-            Expires = terms.Expires,
-            Purpose = terms.Purpose,
-            Key = key.Key,
-            NextPolicy = next.Hash(),
-            Replaces = key.Policy.Hash(),
-        };
+        var request = terms.ChangePolicy(cluster, key, next);
         return Write(run, request, next.ToUtf8(), key.Policy.ToUtf8());
     }
 
-    private async Task<ulong> RevocationsAsync(Invocation run)
+    private static RequestTerms NewTerms(Invocation run, TrustedAuthorities trusted, TimeSpan life, string purpose)
     {
-        var trusted = run.Get(Authorities) is { } path ? CertificateFile.ReadTrusted(path, run.Now) : await FromGridAsync(run);
-        return trusted.ListNumber(CertificateRole.AdminCa, null, run.Now)
+        var revocations = trusted.ListNumber(CertificateRole.AdminCa, null, run.Now)
             ?? throw CommandEndedException.Refused(
                 new Refusal(RefusalCode.RevocationsMissing, "the bundle has no revocation list of an Admin CA in force")
             );
+        return new RequestTerms(RequestId.At(run.Now, RandomNumberGenerator.GetBytes(16)), revocations, run.Now + life, purpose);
     }
 
     private static async Task<TrustedAuthorities> FromGridAsync(Invocation run)
@@ -132,4 +121,20 @@ internal sealed class RequestOptions : OptionGroup
 }
 
 /// <summary>What requests for all actions have in common.</summary>
-internal sealed record RequestTerms(RequestId Id, ulong Revocations, DateTimeOffset Expires, string Purpose);
+internal sealed record RequestTerms(RequestId Id, ulong Revocations, DateTimeOffset Expires, string Purpose)
+{
+    public ChangePolicyRequest ChangePolicy(ClusterId cluster, KeyTerms key, KeyPolicy next) =>
+        new()
+        {
+            Id = Id,
+            Cluster = key.Clusters?.All[0] ?? cluster,
+            Clusters = key.Clusters,
+            Policy = key.Policy.Hash(),
+            Revocations = Revocations,
+            Expires = Expires,
+            Purpose = Purpose,
+            Key = key.Key,
+            NextPolicy = next.Hash(),
+            Replaces = key.Policy.Hash(),
+        };
+}

@@ -98,7 +98,8 @@ internal static class RequestText
 
     private static JsonObject Json(NamedAdmin admin) => new() { ["identity"] = admin.Identity, ["name"] = admin.Name };
 
-    private static List<SummaryLine> Subject(RequestFile file, ReadingContext context)
+    /// <summary>What the request and its document say, line by line. One that can't be read ends the command.</summary>
+    public static List<SummaryLine> Subject(RequestFile file, ReadingContext context)
     {
         var lines = new List<SummaryLine>();
         void Add(string label, object? value) => lines.Add(new SummaryLine(label, value?.ToString() ?? "none"));

@@ -98,7 +98,7 @@ internal abstract class LeafCommand : Command
     }
 
     // The last line of defence: whatever happens, a person sees one sentence and never a stack trace.
-    private static CommandEndedException Translate(Exception fault, CancellationToken cancellationToken) =>
+    internal static CommandEndedException Translate(Exception fault, CancellationToken cancellationToken) =>
         fault switch
         {
             CommandEndedException ended => ended,

@@ -25,6 +25,12 @@ internal sealed record RequestReading(
     IReadOnlyList<MaxFee> MaxFees
 )
 {
+    /// <summary>In the approver: the clients whose comparisons with their orders it has verified.</summary>
+    public IReadOnlyList<string>? ComparedBy { get; init; }
+
+    /// <summary>In the approver: true where it would sign an approval of this reading.</summary>
+    public bool IsApprovable { get; init; }
+
     public static async Task<Outcome<RequestReading>> AskAsync(IVaultGrid grid, RequestId id, CancellationToken cancellationToken)
     {
         var filed = await grid.GetRequestAsync(id, cancellationToken);
@@ -42,18 +48,24 @@ internal sealed record RequestReading(
             : [new(SummaryLine.WarningLabel, refusal.Detail)];
 
         // A batch's item and a replacement count under the approvals of another request, which these lines don't show.
-        var shown = Hash256.Sha256(asked.Utf8.Span);
-        if (shown != asked.Hash)
+        if (Hash256.Sha256(asked.Utf8.Span) != asked.Hash)
             lines = lines.Add(
                 new(SummaryLine.WarningLabel, "this is signed under the approvals of another request: read and approve that one")
             );
+        return Of(asked, document, context, lines, isRead: refusal is null);
+    }
+
+    /// <summary>Arranges lines that were read from a request and its document.</summary>
+    public static RequestReading Of(RequestDocument asked, byte[]? document, ReadingContext context, IReadOnlyList<SummaryLine> lines, bool isRead)
+    {
+        var request = asked.Request;
         var brief = RequestBrief.Of(request, document, context, lines);
         return new RequestReading(
-            shown,
+            Hash256.Sha256(asked.Utf8.Span),
             request.Action,
             request.Purpose,
             request.Expires,
-            IsRead: refusal is null,
+            isRead,
             context.PolicyOf(request) is { } policy ? policy.ToUtf8() : default(ReadOnlyMemory<byte>?),
             brief.Headline,
             brief.Facts,

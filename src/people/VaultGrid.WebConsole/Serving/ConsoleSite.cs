@@ -24,9 +24,19 @@ internal static class ConsoleSite
 
     public static IEndpointConventionBuilder Map(IEndpointRouteBuilder endpoints) => endpoints.MapGet(Root + "/{**file}", ServeAsync);
 
-    private static Task ServeAsync(HttpContext http)
+    /// <summary>The same files, but for the one that tells the pages who serves them.</summary>
+    public static void MapForApprover(IEndpointRouteBuilder endpoints)
     {
-        if (!Files.Value.TryGetValue(http.GetRouteValue("file") as string ?? "index.html", out var file))
+        Map(endpoints);
+        endpoints.MapGet(Root + "/host.js", http => ServeFileAsync(http, "approver/host.js"));
+        endpoints.MapGet("/", Results.Redirect(Root).ExecuteAsync);
+    }
+
+    private static Task ServeAsync(HttpContext http) => ServeFileAsync(http, http.GetRouteValue("file") as string ?? "index.html");
+
+    private static Task ServeFileAsync(HttpContext http, string name)
+    {
+        if (!Files.Value.TryGetValue(name, out var file))
             return Results.NotFound().ExecuteAsync(http);
         var headers = http.Response.Headers;
         headers.ContentSecurityPolicy = ContentPolicy;

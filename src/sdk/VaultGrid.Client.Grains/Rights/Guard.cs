@@ -48,7 +48,7 @@ internal sealed class Guard(
                 return unnamed;
         }
 
-        if (caller.Role == CertificateRole.Admin)
+        if (caller.Role == CertificateRole.Admin && AdminRules.Decides(operation))
             return await new AdminRules(_grid, caller, cancellationToken).SendAsync(operation, arguments).ConfigureAwait(false);
 
         if (needs is Requirement.Public)
@@ -62,7 +62,7 @@ internal sealed class Guard(
             needs = withRule.First;
         }
 
-        if (!(await AccessAsync(cancellationToken).ConfigureAwait(false)).Is(out var access, out var refusal))
+        if (!(await AccessAsync(needs, cancellationToken).ConfigureAwait(false)).Is(out var access, out var refusal))
             return refusal;
         var mustFound = operation.FoundsGrid && access.InForce.IsClosed;
         if (mustFound && !(await FoundAsync(cancellationToken).ConfigureAwait(false)).Is(out access, out refusal))
@@ -101,6 +101,16 @@ internal sealed class Guard(
             async () => await view.GetAsync(cancellationToken).ConfigureAwait(false),
             inForce => new Access(inForce, RightsUnder(inForce), keys, name)
         );
+
+    /// <summary>The same for one call. An administrator's rights come from the policies of the keys that it is about.</summary>
+    public async Task<Outcome<Access>> AccessAsync(Requirement needs, CancellationToken cancellationToken)
+    {
+        var granted = await AccessAsync(cancellationToken).ConfigureAwait(false);
+        if (caller.Role != CertificateRole.Admin || !granted.Is(out var access, out _))
+            return granted;
+        var own = await new AdminGrants(grains, _grid, caller, cancellationToken).ForAsync(needs, access.Rights).ConfigureAwait(false);
+        return own.Then<Access>(rights => new Access(access.InForce, rights, keys, name));
+    }
 
     private CallerRights RightsUnder(RightsInForce inForce) =>
         inForce.Document?.For(caller, relay, hops) ?? (inForce.IsOpen ? CallerRights.Open(caller) : CallerRights.None(caller));

@@ -1,3 +1,4 @@
+using VaultGrid.Client.Operations;
 using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Client.Grains;
@@ -26,10 +27,13 @@ public sealed class RightsGate(IGrainFactory grains, TimeProvider time)
     public IVaultGrid For(WebhookOwner owner) => new VaultGridClient(GuardOf(owner));
 
     /// <summary>Why such a caller may not execute a request now; null where it may.</summary>
-    public async Task<Refusal?> CheckExecuteAsync(WebhookOwner owner, ReadOnlyMemory<byte> request, CancellationToken cancellationToken) =>
-        (await GuardOf(owner).AccessAsync(cancellationToken).ConfigureAwait(false)).Is(out var access, out var refusal)
+    public async Task<Refusal?> CheckExecuteAsync(WebhookOwner owner, ReadOnlyMemory<byte> request, CancellationToken cancellationToken)
+    {
+        var needs = new Requirement.OnRequest(Right.Execute, request);
+        return (await GuardOf(owner).AccessAsync(needs, cancellationToken).ConfigureAwait(false)).Is(out var access, out var refusal)
             ? await access.RequestAsync(Right.Execute, request, cancellationToken).ConfigureAwait(false)
             : refusal;
+    }
 
     private Guard GuardOf(WebhookOwner owner)
     {

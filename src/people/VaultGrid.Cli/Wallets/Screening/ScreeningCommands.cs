@@ -21,6 +21,19 @@ internal static class ScreeningCommands
     public static JsonNode Json(ScreeningStatus screening) =>
         JsonSerializer.SerializeToNode(screening, VaultGridJson.Answers.ScreeningStatus)!;
 
+    /// <summary>What the release of a deposit signs. It has one line.</summary>
+    public static ScreeningSheet SheetOf(ScreeningStatus held, string deposit)
+    {
+        var sheet = ScreeningSheet.Parse(held.Sheet.Span).OrEnd();
+        if (sheet is not { Kind: SheetKind.Deposit, Lines: [_] } || !sheet.Uses.Contains(DepositClearance.UseOf(deposit)))
+            throw CommandEndedException.Refused(
+                new Refusal(RefusalCode.GridUnverified, $"the grid shows a sheet that is not of deposit {deposit}")
+            );
+        return sheet;
+    }
+
+    public static string SendersOf(ScreeningSheet sheet) => string.Join(", ", sheet.HasUnknownParty ? sheet.Parties.Append("somebody whom the chain doesn't tell") : sheet.Parties);
+
     /// <summary>The key of an account, with a cluster that holds it.</summary>
     public static async Task<(ClusterId Cluster, Hash256 Key)> KeyOfAsync(Invocation run, string account) =>
         await run.Grid.Wallet.GetAccountAsync(account, run.Cancellation).OrEnd() is { Key: { } key, Clusters: [var cluster, ..] }

@@ -27,17 +27,14 @@ internal sealed class ScreeningReleaseCommand : LeafCommand
         using var sitting = new Sitting(run, _admin);
         var (account, deposit, reason) = (run.Get(_account), run.Get(_deposit), PlainText.Tidy(run.Get(_reason)));
         var held = await ScreeningCommands.FindAsync(run, account, deposit, ScreeningStates.Refused, ScreeningStates.Waiting);
-        var sheet = ScreeningSheet.Parse(held.Sheet.Span).OrEnd();
-        if (sheet is not { Kind: SheetKind.Deposit, Lines: [var line] } || !sheet.Uses.Contains(DepositClearance.UseOf(deposit)))
-            throw CommandEndedException.Refused(
-                new Refusal(RefusalCode.GridUnverified, $"the grid shows a sheet that is not of deposit {deposit}")
-            );
+        var sheet = ScreeningCommands.SheetOf(held, deposit);
+        var line = sheet.Lines[0];
 
         var shown = new Report(new JsonObject())
             .Field("deposit", $"{line.Amount} smallest units of {line.Asset} to {line.Beneficiary} on {line.Chain}")
             .Field(
                 "senders",
-                string.Join(", ", sheet.HasUnknownParty ? sheet.Parties.Append("somebody whom the chain doesn't tell") : sheet.Parties)
+                ScreeningCommands.SendersOf(sheet)
             )
             .Field("says the grid", $"{string.Concat(held.Effects)}; {held.Deposit!.Screening?.Reason ?? held.State}")
             .Field("your reason", reason);

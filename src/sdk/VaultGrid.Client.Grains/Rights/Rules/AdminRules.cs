@@ -9,6 +9,19 @@ namespace VaultGrid.Client.Grains;
 /// </summary>
 internal sealed class AdminRules(GrainVaultGrid grid, CertificateIdentity admin, CancellationToken cancellation)
 {
+    private static readonly IOperation[] Personal =
+    [
+        RequestOperations.ListRequests,
+        RequestOperations.GetRequest,
+        RequestOperations.ApproveRequest,
+        RequestOperations.RejectRequest,
+        ExpiryOperations.GetCertificate,
+        ExpiryOperations.ReportCertificates,
+    ];
+
+    /// <summary>False for an operation that is checked like a client's, under <see cref="AdminGrants"/>.</summary>
+    public static bool Decides(IOperation operation) => !operation.IsOpenToAdmins || Personal.Contains(operation);
+
     public async Task<Outcome<TAnswer>> SendAsync<TArguments, TAnswer>(Operation<TArguments, TAnswer> operation, TArguments arguments)
         where TArguments : notnull
         where TAnswer : notnull
@@ -40,7 +53,7 @@ internal sealed class AdminRules(GrainVaultGrid grid, CertificateIdentity admin,
             _ => Refused(),
         };
 
-    // They can ask for neither keys, records nor accounts, so what helps to read the request comes with it.
+    // They can ask for no accounts, and not for every record, so what helps to read the request comes with it.
     private async Task<Outcome<RequestStatus>> ReadAsync(RequestId id)
     {
         if (!(await FindAsync(id).ConfigureAwait(false)).Is(out var status, out var refusal))
@@ -69,6 +82,6 @@ internal sealed class AdminRules(GrainVaultGrid grid, CertificateIdentity admin,
     private Refusal Refused() =>
         new(
             RefusalCode.CallerRefused,
-            $"the certificate of {admin.Uri} only lists (awaits), reads, approves and rejects their own requests"
+            $"the certificate of {admin.Uri} only lists (awaits), reads, approves and rejects their own requests, and looks after their own keys"
         );
 }

@@ -18,6 +18,7 @@ internal static class AuthorityOperations
         Call = (grid, _, cancel) => grid.GetAuthoritiesAsync(cancel),
         Audience = Audience.ClientsAndRelays,
         CarriesRevocationLists = true,
+        IsOpenToAdmins = true,
     };
 
     public static readonly Operation<AuthorityFile, AuthoritiesPublished> PublishAuthorities = new(Group)

@@ -16,6 +16,7 @@ internal static class ClusterKeyOperations
         Route = Get("/clusters/{cluster}/keys", Ids.Cluster.And(Queries.Page)),
         Needs = call => new SeeInto(call.Cluster).AndRule(),
         Call = (grid, call, cancel) => grid.ListKeysAsync(call.Cluster, call.Page, cancel),
+        IsOpenToAdmins = true,
     };
 
     public static readonly Operation<(ClusterId Cluster, KeyId Key), KeyStatus> GetKey = new(Group)
@@ -24,6 +25,7 @@ internal static class ClusterKeyOperations
         Route = Get("/clusters/{cluster}/keys/{key}", Ids.Cluster.And(Ids.Key)),
         Needs = call => On(Right.See, call.Cluster, call.Key),
         Call = (grid, call, cancel) => grid.GetKeyAsync(call.Cluster, call.Key, cancel),
+        IsOpenToAdmins = true,
     };
 
     public static readonly Operation<(ClusterId Cluster, KeyId Key, DerivationPath Path), AccountStatus> GetAccount = new(Group)

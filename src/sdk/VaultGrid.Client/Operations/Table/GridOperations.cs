@@ -15,6 +15,7 @@ internal static class GridOperations
         Needs = _ => SeeOnAnswer,
         Call = (grid, _, cancel) => grid.GetGridAsync(cancel),
         Audience = Audience.ClientsAndRelays,
+        IsOpenToAdmins = true,
     };
 
     public static readonly Operation<Done, RightsStatus> GetRights = new(Group)

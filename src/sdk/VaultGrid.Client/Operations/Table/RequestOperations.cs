@@ -25,6 +25,7 @@ internal static class RequestOperations
         Route = IdempotentPost("/requests", Body<RequestSubmission>()),
         Needs = body => new OnRequest(body.ExecuteWhenApproved is true ? Right.File | Right.Execute : Right.File, body.Request),
         Call = (grid, body, cancel) => grid.SubmitAsync(body, cancel),
+        IsOpenToAdmins = true,
     };
 
     // A deletion removes the key on which its caller had rights, and whoever lost the answer asks again.

@@ -26,6 +26,7 @@ internal static class ScreeningOperations
         ),
         Needs = call => new OnKey(Right.See, call.Cluster, call.Key),
         Call = (grid, call, cancel) => grid.Wallet.ListScreeningsAsync(call.Cluster, call.Key, call.Query, cancel),
+        IsOpenToAdmins = true,
     };
 
     // A verdict counts by its signature, whoever brings it.
@@ -35,5 +36,6 @@ internal static class ScreeningOperations
         Route = IdempotentPost("/clusters/{cluster}/screenings/{key}/verdicts", Ids.Cluster.And(Ids.KeyHash, Body<ScreeningVerdict>())),
         Needs = call => new OnKey(Right.See, call.Cluster, call.Key),
         Call = (grid, call, cancel) => grid.Wallet.AddVerdictAsync(call.Cluster, call.Key, call.Body, cancel),
+        IsOpenToAdmins = true,
     };
 }

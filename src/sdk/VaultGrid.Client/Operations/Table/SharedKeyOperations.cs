@@ -16,6 +16,7 @@ internal static class SharedKeyOperations
         Route = Get("/shared-keys", Queries.SharedKeys),
         Needs = _ => new SeeAnything("any key").AndRule(),
         Call = (grid, query, cancel) => grid.SharedKeys.ListAsync(query, cancel),
+        IsOpenToAdmins = true,
     };
 
     public static readonly Operation<Hash256, SharedKeyStatus> GetSharedKey = new(Group)
@@ -24,6 +25,7 @@ internal static class SharedKeyOperations
         Route = Get("/shared-keys/{key}", Ids.SharedKey),
         Needs = key => new OnSharedKey(Right.See, key),
         Call = (grid, key, cancel) => grid.SharedKeys.GetAsync(key, cancel),
+        IsOpenToAdmins = true,
     };
 
     public static readonly Operation<Hash256, SharedKeyEvidence> GetSharedKeyEvidence = new(Group)
@@ -32,6 +34,7 @@ internal static class SharedKeyOperations
         Route = Get("/shared-keys/{key}/evidence", Ids.SharedKey),
         Needs = key => new OnSharedKey(Right.See, key),
         Call = (grid, key, cancel) => grid.SharedKeys.GetEvidenceAsync(key, cancel),
+        IsOpenToAdmins = true,
     };
 
     public static readonly Operation<(Hash256 Key, KeyCall Body), MessageSignatureStatus> SignMessage = new(Group)

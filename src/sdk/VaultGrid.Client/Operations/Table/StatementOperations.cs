@@ -14,6 +14,7 @@ internal static class StatementOperations
         Route = Get("/clusters/{cluster}/records", Ids.Cluster),
         Needs = cluster => new SeeNodes(cluster),
         Call = (grid, cluster, cancel) => grid.GetClusterRecordsAsync(cluster, cancel),
+        IsOpenToAdmins = true,
     };
 
     public static readonly Operation<(NodeId Node, StateQuery Query), DeviceStatement> GetNodeState = new(Group)
@@ -22,5 +23,6 @@ internal static class StatementOperations
         Route = Get("/clusters/{cluster}/nodes/{node}/state", Ids.Node.And(Queries.State)),
         Needs = call => new SeeNodes(call.Node.Cluster).AndRule(),
         Call = (grid, call, cancel) => grid.GetNodeStateAsync(call.Node, call.Query, cancel),
+        IsOpenToAdmins = true,
     };
 }

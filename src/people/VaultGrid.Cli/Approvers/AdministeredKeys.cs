@@ -1,0 +1,65 @@
+using VaultGrid.Cli.Keys;
+using VaultGrid.Client;
+
+namespace VaultGrid.Cli.Approvers;
+
+/// <summary>Finds the keys that a person administers, and verifies them against the pins.</summary>
+internal static class AdministeredKeys
+{
+    /// <summary>The key that the route names, if its policy lists the caller.</summary>
+    public static async Task<NamedKey> OfRouteAsync(ApproverCall call)
+    {
+        if (!Hash256.TryParse(call.Route("key"), out var hash))
+            throw CommandEndedException.Usage("this link has no key's hash");
+        var key = await FindAsync(call.Run, hash);
+        return key.Policy.Admins.Contains(PolicyAdmin.Of(call.Person))
+            ? key
+            : throw CommandEndedException.Refused(
+                new Refusal(RefusalCode.ApprovalStranger, $"this key's policy doesn't list {call.Person.Identity} with your public key")
+            );
+    }
+
+    public static async Task<NamedKey> FindAsync(Invocation run, Hash256 hash)
+    {
+        if ((await run.Grid.SharedKeys.GetAsync(new KeyReference.Shared(hash), run.Cancellation)).Is(out var shared, out var refusal))
+            return await NamedKey.VerifyAsync(run, shared, shared.Clusters[0]);
+        var listed = (await OfClustersAsync(run)).Find(one => one.Key == hash) ?? throw CommandEndedException.Refused(refusal);
+        var key = await NamedKey.FindAsync(run, listed.Cluster, listed.KeyId);
+        return key.Key == hash ? key : throw CommandEndedException.Unverified($"the grid answered for another key than {hash}");
+    }
+
+    /// <summary>The keys whose policies list a person. It is only the grid's word.</summary>
+    public static async Task<List<(Hash256 Key, KeyId Name)>> ClaimedAsync(Invocation run, string identity)
+    {
+        var shared = await Listing.AllAsync(page => run.Grid.SharedKeys.ListAsync(page, run.Cancellation), new SharedKeyQuery());
+        var inUse = shared.Refusal?.Code == RefusalCode.CallerRefused ? [] : shared.OrEnd().FindAll(key => key.State == "in-use");
+        var others = await OfClustersAsync(run);
+        return
+        [
+            .. inUse.Where(key => Lists(key.PolicyDocument)).Select(key => (key.Key, key.KeyId))
+                .Union(others.Where(key => Lists(key.PolicyDocument)).Select(key => (key.Key, key.KeyId))),
+        ];
+
+        bool Lists(ReadOnlyMemory<byte> document) =>
+            KeyPolicy.Parse(document.Span).Is(out var policy, out _) && policy.Admins.Any(admin => admin.Identity == identity);
+    }
+
+    /// <summary>Those of them whose verified policies do.</summary>
+    public static async Task<List<NamedKey>> ListAsync(Invocation run, string identity)
+    {
+        var keys = new List<NamedKey>();
+        foreach (var (hash, _) in await ClaimedAsync(run, identity))
+            keys.Add(await FindAsync(run, hash));
+        return keys.FindAll(key => key.Policy.Admins.Any(admin => admin.Identity == identity));
+    }
+
+    // A cluster that is down must not hide the keys of the others.
+    private static async Task<List<KeyStatus>> OfClustersAsync(Invocation run)
+    {
+        var grid = await run.Grid.GetGridAsync(run.Cancellation).OrEnd();
+        var listings = await Task.WhenAll(
+            grid.Clusters.Select(line => Listing.AllAsync(page => run.Grid.ListKeysAsync(line.Cluster, page, run.Cancellation), new PageQuery()))
+        );
+        return [.. listings.SelectMany(listed => listed.Is(out var keys, out _) ? keys : [])];
+    }
+}

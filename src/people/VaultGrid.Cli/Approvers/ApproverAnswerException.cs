@@ -1,0 +1,11 @@
+using System.Text.Json.Nodes;
+
+namespace VaultGrid.Cli.Approvers;
+
+/// <summary>Ends a call with an answer that is no refusal, such as the challenge that a passkey must sign first.</summary>
+internal sealed class ApproverAnswerException(int status, JsonObject answer) : Exception
+{
+    public int Status => status;
+
+    public JsonObject Answer => answer;
+}

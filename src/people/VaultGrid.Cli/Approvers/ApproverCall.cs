@@ -1,0 +1,42 @@
+using System.Text.Json.Nodes;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using VaultGrid.Model.Certificates;
+using VaultGrid.Model.Json;
+
+namespace VaultGrid.Cli.Approvers;
+
+/// <summary>One call of a page: who makes it, and what they send.</summary>
+internal sealed class ApproverCall(Invocation run, HttpContext http, IApproverDoor door, RoleCertificate? person, JsonObject body)
+{
+    public Invocation Run => run;
+
+    public HttpContext Http => http;
+
+    public RoleCertificate Person => person ?? throw new InvalidOperationException("Nobody is admitted on an open route.");
+
+    /// <inheritdoc cref="IApproverDoor.Now"/>
+    public DateTimeOffset Now => door.Now(http);
+
+    public byte[] Sign(byte[] statement) => door.Sign(http, statement);
+
+    public string Route(string name) => (string)http.GetRouteValue(name)!;
+
+    /// <summary>Null for a field that was left empty.</summary>
+    public string? OptionalText(string member) =>
+        body[member] is JsonValue value && value.TryGetValue(out string? text) && !string.IsNullOrWhiteSpace(text) ? text.Trim() : null;
+
+    public string Text(string member) => OptionalText(member) ?? throw CommandEndedException.Usage($"the {member} is missing");
+
+    public Hash256 Hash(string member) =>
+        Hash256.TryParse(Text(member), out var hash) ? hash : throw CommandEndedException.Usage($"'{member}' is not a hash");
+
+    /// <summary>Why the person does it: one line of visible text.</summary>
+    public string Reason()
+    {
+        var reason = PlainText.Tidy(Text("reason"));
+        return reason.Length <= Rejection.ReasonLimit && PlainText.FirstUnseen(reason) is null
+            ? reason
+            : throw CommandEndedException.Usage($"a reason is one line of at most {Rejection.ReasonLimit} visible characters");
+    }
+}

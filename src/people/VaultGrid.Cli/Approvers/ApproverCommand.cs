@@ -1,0 +1,35 @@
+using VaultGrid.Ceremony.Approvals;
+using VaultGrid.Cli.Approvals;
+
+namespace VaultGrid.Cli.Approvers;
+
+internal sealed class ApproverCommand : LeafCommand
+{
+    // The relay's console links to it (Site/requests/own-key.js).
+    private const ushort DefaultPort = 8450;
+
+    private readonly AdminKeyOptions _admin = new();
+    private readonly Option<ushort?> _port = Inputs.Optional<ushort?>("--port N", $"Port on 127.0.0.1; 0 takes a free one [default: {DefaultPort}]");
+    private readonly Option<bool> _noBrowser = Inputs.Flag("--no-browser", "Only print the address [default: in a pipe]");
+
+    public ApproverCommand()
+        : base(
+            "approver",
+            "Approve, reject, release and freeze in your browser, on pages that this program verifies",
+            "vaultgrid approver --admin-cert admin-1.pem --admin-key admin-1.key"
+        ) => Omit(_admin.Signature, _admin.Signer);
+
+    protected override async Task<Report> RunAsync(Invocation run)
+    {
+        if (run.Pins is null)
+            throw CommandEndedException.Usage(
+                "the approver verifies what it shows, and that takes pins",
+                "get pins.json from the operator, and give it by --pins, or once by 'vaultgrid grid use'"
+            );
+
+        using var sitting = new Sitting(run, _admin);
+        _ = Approver.CheckSigner(sitting.Signer, sitting.Key).OrEnd();
+        var door = new LoopbackDoor(run, run.Get(_port) ?? DefaultPort, sitting.Signer, sitting.Key);
+        return await ApproverHost.RunAsync(run, door, opensBrowser: !run.Get(_noBrowser) && !Console.IsOutputRedirected);
+    }
+}

@@ -1,0 +1,72 @@
+using System.Net.Sockets;
+using System.Text.Json.Nodes;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Hosting;
+using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+using VaultGrid.WebConsole;
+
+namespace VaultGrid.Cli.Approvers;
+
+/// <summary>The approver's web server. Its pages come from this program, and it forwards no call of theirs to the grid as it is.</summary>
+internal static class ApproverHost
+{
+    private const int MaxBodyBytes = 64 * 1024;
+    private const int MaxConnections = 1024;
+
+    /// <summary>Serves until the command is stopped.</summary>
+    public static async Task<Report> RunAsync(Invocation run, IApproverDoor door, bool opensBrowser = false)
+    {
+        // Whatever must be typed for the connection is asked for now, and not at a page's first call.
+        _ = run.Verifier;
+        await using var app = Build(run, door);
+        try
+        {
+            await app.StartAsync(run.Cancellation);
+        }
+        catch (Exception fault) when (fault is IOException or SocketException)
+        {
+            throw CommandEndedException.Usage($"can't listen: {fault.Message}", "stop the approver that runs already, or give another port");
+        }
+
+        using var browser = opensBrowser ? new BrowserLaunch(door.Address) : null;
+        run.Screen.Show(new Report(new JsonObject { ["console"] = door.Address }).Field("console", door.Address).Line("ready; Ctrl-C stops it"));
+        await app.WaitForShutdownAsync(run.Cancellation);
+        return Report.ShownAlready;
+    }
+
+    private static WebApplication Build(Invocation run, IApproverDoor door)
+    {
+        var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
+        builder.Services.AddRoutingCore();
+        builder.WebHost.UseKestrelCore().ConfigureKestrel(kestrel =>
+        {
+            kestrel.AddServerHeader = false;
+            kestrel.Limits.MaxRequestBodySize = MaxBodyBytes;
+            kestrel.Limits.MaxConcurrentConnections = MaxConnections;
+            door.Listen(kestrel);
+        });
+        var app = builder.Build();
+        app.Use((http, next) => GuardAsync(http, next, door.Origin));
+        ConsoleSite.MapForApprover(app);
+
+        var routes = new ApproverRoutes(app, run, door);
+        routes.Get("/console/api/caller", call => Task.FromResult<JsonNode>(call.Person.Identity.Uri));
+        new RequestRoutes().Map(routes);
+        new DepositRoutes().Map(routes);
+        KeyRoutes.Map(routes);
+        door.Map(routes);
+        return app;
+    }
+
+    // A site whose name is made to resolve to this address is its own origin, so the host's name is checked too.
+    private static Task GuardAsync(HttpContext http, RequestDelegate next, string origin)
+    {
+        http.Response.Headers.XContentTypeOptions = "nosniff";
+        if ($"{http.Request.Scheme}://{http.Request.Host}" == origin && BrowserCalls.IsAllowed(http.Request))
+            return next(http);
+        var refusal = new Refusal(RefusalCode.CallerRefused, $"the approver answers only its own pages, at {origin}{ConsoleSite.Root}");
+        return ApproverRoutes.RefuseAsync(http.Response, CommandEndedException.Refused(refusal), StatusCodes.Status403Forbidden);
+    }
+}

@@ -1,0 +1,33 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using VaultGrid.Client;
+using VaultGrid.WebConsole;
+
+namespace VaultGrid.Cli.Approvers;
+
+/// <summary>An administrator's keys with their verified policies, and the routine changes that they can ask for.</summary>
+internal static class KeyRoutes
+{
+    public static void Map(ApproverRoutes routes)
+    {
+        routes.Get("/console/api/keys", ListAsync);
+        routes.Get("/console/api/keys/{key}", ReadAsync);
+    }
+
+    private static async Task<JsonNode> ListAsync(ApproverCall call)
+    {
+        var keys = await AdministeredKeys.ClaimedAsync(call.Run, call.Person.Identity.Uri);
+        return new JsonArray([.. keys.Select(key => new JsonObject { ["key"] = key.Key.ToString(), ["name"] = key.Name.ToString() })]);
+    }
+
+    private static async Task<JsonNode> ReadAsync(ApproverCall call)
+    {
+        var key = await AdministeredKeys.OfRouteAsync(call);
+        return new JsonObject
+        {
+            ["key"] = key.Key.ToString(),
+            ["policy"] = JsonNode.Parse(key.Policy.ToUtf8()),
+            ["summary"] = JsonSerializer.SerializeToNode([.. PolicySummary.Of(key.Policy)], ReadingJson.Pages.SummaryLineArray),
+        };
+    }
+}

@@ -1,0 +1,41 @@
+using System.Net;
+using System.Security.Cryptography;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Server.Kestrel.Core;
+using VaultGrid.Ceremony.Keys;
+using VaultGrid.Model.Certificates;
+using VaultGrid.WebConsole;
+
+namespace VaultGrid.Cli.Approvers;
+
+/// <summary>One administrator at their own computer: the token of this run admits their browser, and their key signs.</summary>
+internal sealed class LoopbackDoor(Invocation run, int port, RoleCertificate admin, SigningKey key) : IApproverDoor
+{
+    private readonly string _token = RandomNumberGenerator.GetHexString(64, lowercase: true);
+
+    // A hardware token's session serves one caller at a time.
+    private readonly Lock _signing = new();
+    private ListenOptions? _listener;
+
+    // Not "localhost": another user of this computer could listen there by IPv6, and be handed the token.
+    public string Origin => new Uri($"http://{_listener!.IPEndPoint}").GetLeftPart(UriPartial.Authority);
+
+    public string Address => $"{Origin}{ConsoleSite.Root}#token={_token}";
+
+    public void Listen(KestrelServerOptions kestrel) => kestrel.Listen(IPAddress.Loopback, port, listener => _listener = listener);
+
+    public RoleCertificate Admit(HttpContext http) =>
+        new ConsoleToken(_token).Admits(http.Request)
+            ? admin
+            : throw CommandEndedException.Refused(
+                new Refusal(RefusalCode.CallerUnauthenticated, "open the whole address that 'vaultgrid approver' printed at its last start")
+            );
+
+    public DateTimeOffset Now(HttpContext http) => run.Now;
+
+    public byte[] Sign(HttpContext http, byte[] statement)
+    {
+        lock (_signing)
+            return key.SignStatement(statement);
+    }
+}

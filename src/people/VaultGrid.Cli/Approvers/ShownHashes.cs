@@ -1,0 +1,30 @@
+using System.Collections.Concurrent;
+
+namespace VaultGrid.Cli.Approvers;
+
+/// <summary>The hashes of what this program has decoded for each person. It signs no other.</summary>
+internal sealed class ShownHashes
+{
+    // A hostile grid can send new documents without end.
+    private const int MaxKept = 100_000;
+
+    private readonly ConcurrentDictionary<(string Person, Hash256 Hash), bool> _shown = new();
+
+    public void Add(ApproverCall call, Hash256 hash)
+    {
+        if (_shown.Count >= MaxKept)
+            _shown.Clear();
+        _shown[(call.Person.Identity.Uri, hash)] = true;
+    }
+
+    /// <summary>The hash that the page has sent along with a decision.</summary>
+    public Hash256 Of(ApproverCall call)
+    {
+        var hash = call.Hash("hash");
+        return _shown.ContainsKey((call.Person.Identity.Uri, hash))
+            ? hash
+            : throw CommandEndedException.Refused(
+                new Refusal(RefusalCode.StateConflict, "nothing was signed, since you were not shown this: reload the page, and read it")
+            );
+    }
+}
