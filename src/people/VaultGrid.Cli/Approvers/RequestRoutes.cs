@@ -30,7 +30,9 @@ internal sealed class RequestRoutes
 
     private static async Task<JsonNode> ListAsync(ApproverCall call)
     {
-        var query = new RequestQuery { Awaits = call.Person.Identity.Uri, After = call.Http.Request.Query["after"], Limit = PageQuery.LimitMax };
+        var asked = call.Http.Request.Query;
+        var limit = int.TryParse(asked["limit"], out var wanted) ? wanted : PageQuery.LimitMax;
+        var query = new RequestQuery { Awaits = call.Person.Identity.Uri, After = asked["after"], Limit = limit };
         var page = await call.Run.Grid.ListRequestsAsync(query, call.Run.Cancellation).OrEnd();
         return JsonSerializer.SerializeToNode(page, VaultGridJson.Answers.PageRequestStatus)!;
     }

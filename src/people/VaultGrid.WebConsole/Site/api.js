@@ -1,4 +1,5 @@
-// Calls to the relay that served the page.
+// Calls to the program that served the page.
+import { SILENCE } from './host.js';
 
 const TIMEOUT_MS = 60_000;
 const PAGE = 500;
@@ -36,7 +37,7 @@ async function call(method, path, body) {
     });
     answer = await response.json();
   } catch {
-    throw new Problem('grid.unavailable', 'The relay does not answer.');
+    throw new Problem('grid.unavailable', SILENCE);
   }
   if (!response.ok) throw new Problem(answer.code, answer.detail, response.status);
   return answer;

@@ -1,5 +1,6 @@
 // The frame: menu, appearance, and the page that the address names.
 import { get, takeToken } from './api.js';
+import { isApprover } from './host.js';
 import { rightsOf } from './rights.js';
 import { routes } from './routes.js';
 import { button, closeDialog } from './ui/controls.js';
@@ -30,7 +31,8 @@ function drawMenu(rights, current) {
 
 // Asked at each page, since rights change.
 async function signIn() {
-  const [caller, { grants }] = await Promise.all([get('/console/api/caller'), get('/v1/rights')]);
+  const granted = isApprover ? { grants: [] } : get('/v1/rights');
+  const [caller, { grants }] = await Promise.all([get('/console/api/caller'), granted]);
   fill(document.getElementById('caller'), 'Signed in as', h('strong', {}, who(caller)));
   return { caller, rights: rightsOf(grants) };
 }

@@ -1,6 +1,8 @@
 // The pages, by the first part of the address behind '#/'. Those with an icon stand in the menu, if `isFor` the user's rights.
 // The others name the entry that they belong under.
-export const routes = [
+import { isApprover } from './host.js';
+
+const relayRoutes = [
   { path: '', title: 'Overview', icon: 'grid', page: 'overview' },
   { path: 'requests', title: 'Requests', icon: 'check', page: 'requests' },
   { path: 'request', title: 'Request', under: 'requests', page: 'request' },
@@ -14,3 +16,12 @@ export const routes = [
   { path: 'audit', title: 'Audit log', icon: 'log', page: 'audit', isFor: rights => rights.hasAnywhere('audit') },
   { path: 'passkeys', title: 'Passkeys', icon: 'shield', page: 'passkeys' },
 ];
+
+const approverRoutes = [
+  { path: '', title: 'Inbox', icon: 'check', page: 'inbox' },
+  { path: 'requests', title: 'Requests', under: '', page: 'requests' },
+  { path: 'request', title: 'Request', under: '', page: 'request' },
+  { path: 'keys', title: 'Keys', icon: 'key', page: 'own-keys' },
+];
+
+export const routes = isApprover ? approverRoutes : relayRoutes;

@@ -1,5 +1,7 @@
 // One request: what it asks, the buttons that answer it, and where it stands.
 import { get } from '../api.js';
+import { ownDecision } from '../approver/decision.js';
+import { isApprover } from '../host.js';
 import { approvers, nameOf } from '../requests/approvers.js';
 import { brief, lines } from '../requests/brief.js';
 import { decision } from '../requests/decision.js';
@@ -19,7 +21,7 @@ async function ask(id) {
   // Most requests are no wallet's, and each can be approved without news of its payment.
   const [reading, payment] = await Promise.all([
     read(status),
-    status.action === 'sign' && get(`/v1/wallet/requests/${id}`).catch(() => null),
+    !isApprover && status.action === 'sign' && get(`/v1/wallet/requests/${id}`).catch(() => null),
   ]);
   return { status, reading, payment };
 }
@@ -52,7 +54,8 @@ const fingerprint = hash =>
 function draw(request) {
   const { status, reading, payment } = request;
   const technical = [{ label: 'request', value: status.requestId }, ...reading.details];
-  const asked = h('section', { class: 'card brief' }, ending(request), brief(request), decision(request));
+  const buttons = isApprover ? ownDecision(request) : decision(request);
+  const asked = h('section', { class: 'card brief' }, ending(request), brief(request), buttons);
   const people = approvers(status, reading, Boolean(payment));
   const standing = stack(people, payment && paymentCard(payment), requestCard(status));
   return [columns(asked, standing), fold('Technical details', fingerprint(reading.hash), lines(technical))];
@@ -60,10 +63,12 @@ function draw(request) {
 
 const SWAPPED = 'The grid now shows another request under this id. Tell the grid’s operator before you approve it.';
 
-export default async function ({ args: [id], rights, live }) {
-  const passkeys = await certified();
+export default async function ({ args: [id], query, caller, rights, live }) {
+  const passkeys = isApprover ? [] : await certified();
   const result = h('div', { class: 'toast', role: 'status' });
-  const hashes = new Set();
+
+  // Whoever has just asked for a change knows its hash.
+  const hashes = new Set(query.getAll('hash'));
   let told;
 
   function drawAndTell(request, refresh) {
@@ -72,7 +77,7 @@ export default async function ({ args: [id], rights, live }) {
     if (hashes.size > 1) return [heading('The request has changed'), notice('bad', SWAPPED)];
     if (news(request) !== told) announce(news(request));
     told = news(request);
-    return draw({ ...request, rights, passkeys, refresh, result });
+    return draw({ ...request, caller, rights, passkeys, refresh, result });
   }
   return [result, await live(() => ask(id), drawAndTell, EVERY_MS)];
 }

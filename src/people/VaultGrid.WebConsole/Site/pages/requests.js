@@ -1,5 +1,7 @@
 // The history of requests.
 import { get, search } from '../api.js';
+import { isApprover } from '../host.js';
+import { hearsayCard } from '../requests/hearsay.js';
 import { requestTable } from '../requests/listing.js';
 import { withReadings } from '../requests/readings.js';
 import { card, heading, pager, tabs } from '../ui/layout.js';
@@ -16,6 +18,7 @@ export default async function ({ query, live }) {
     const page = await get('/v1/requests', { state, cluster, after, limit: ROWS });
     return { ...page, items: await withReadings(page.items) };
   }
+  if (isApprover) return [heading('Requests'), hearsayCard('Waiting for you', await live(ask, draw))];
   return [
     heading('Requests', 'Everything that was asked of the grid, newest first.'),
     tabs('State', STATES.map(tab)),

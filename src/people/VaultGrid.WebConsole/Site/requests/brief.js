@@ -35,7 +35,8 @@ function termsOf({ status, reading, payment }) {
     if (line === parts[0]) return [feeFact(reading.maxFees, parts)];
     return parts.includes(line) || (path && line === account) ? [] : [fact(line)];
   }
-  return facts([...all.flatMap(merged), ['expires', status.state === 'open' && relative(reading.expires)]]);
+  const compared = reading.comparedBy?.length > 0 && ['With its order, by ', said(reading.comparedBy.join(', '))];
+  return facts([...all.flatMap(merged), ['compared', compared], ['expires', status.state === 'open' && relative(reading.expires)]]);
 }
 
 /** Lines as the command line prints them, warnings first. */

@@ -8,14 +8,7 @@ import { approve, reject } from '../webauthn.js';
 import { nameOf } from './approvers.js';
 import { fileZone, offlineFold, offlineSteps, ownKeyCommand } from './own-key.js';
 import { phoneAdvice } from './phone.js';
-
-const REASON = {
-  required: true,
-  autofocus: true,
-  maxlength: 200,
-  pattern: '[^\\p{C}]+',
-  title: 'Up to 200 characters, all of them visible',
-};
+import { consequence, REASON } from './reasons.js';
 
 function hasRight(action, { status, reading, rights }) {
   if (status.action === 'change-rights') return rights.has(action) || rights.has('operate');
@@ -98,13 +91,9 @@ function openRejection(request) {
   ];
   if (passkeys.length === 0 && isPhone()) return advisePhone(request, 'reject', [field('Reason', reason), ownKey]);
 
-  const consequence =
-    request.reading.action === 'sign'
-      ? 'One rejection ends it for good.'
-      : 'It ends once so many have rejected it that no quorum remains.';
   openDialog(
     'Reject this request?',
-    h('p', {}, consequence, ' Your reason is signed, and everybody who sees the request reads it.'),
+    consequence(request.reading),
     passkeys.length > 0
       ? [rejectWithPasskey(request, passkeys, reason), ownKeyFold(ownKey)]
       : [field('Reason', reason), ownKey],

@@ -19,10 +19,10 @@ export const hearsayCard = (name, ...children) =>
     children,
   );
 
-export const legend = () =>
+export const legend = (others = 'The other facts come from what you sign.') =>
   aside(
     h('span', { class: 'hearsay' }, icon('speech'), h('span', {}, 'says the grid')),
-    ' No signature covers a fact with this mark. The other facts come from what you sign.',
+    ` No signature covers a fact with this mark. ${others}`,
   );
 
 /** A line's value, all of which is the grid's word if the relay says so. */

@@ -1,4 +1,5 @@
 // What has become of a request, and of the payment that it was filed for.
+import { isApprover } from '../host.js';
 import { hash } from '../ui/copy.js';
 import { h } from '../ui/dom.js';
 import { badge, facts, failure, link, notice, row } from '../ui/layout.js';
@@ -38,8 +39,8 @@ export function requestCard(status) {
       Signature: hash((status.signature ?? status.message)?.signature),
       Signatures: !status.signedBitcoin && status.signatures?.length <= mostSigners && status.signatures.map(part => hash(part.signature)),
       'Signed transaction': hash(status.signature?.rawTransaction ?? status.signedBitcoin?.transaction),
-      Session: status.session && link(`sessions/session/${status.session}`, 'Who signed'),
-      Ceremony: status.ceremony && link(`sessions/ceremony/${status.ceremony}`, 'Who took part'),
+      Session: !isApprover && status.session && link(`sessions/session/${status.session}`, 'Who signed'),
+      Ceremony: !isApprover && status.ceremony && link(`sessions/ceremony/${status.ceremony}`, 'Who took part'),
     }),
   );
 }

@@ -3,10 +3,11 @@ import { certificateIn, fromHex, textOf, toHex } from '../bytes.js';
 import { button, dropZone } from '../ui/controls.js';
 import { command } from '../ui/copy.js';
 import { download, h } from '../ui/dom.js';
-import { aside, stack } from '../ui/layout.js';
+import { aside, row, stack } from '../ui/layout.js';
 import { shellWord } from '../ui/text.js';
 
 const OWN_KEY = '--admin-cert admin.pem --admin-key admin.key';
+const APPROVER = 'http://127.0.0.1:8450/console';
 const NOUNS = { approve: 'an approval', reject: 'a rejection' };
 
 async function signedIn(file, verb) {
@@ -26,7 +27,9 @@ const options = reason => (reason === undefined ? OWN_KEY : `--reason ${shellWor
 
 /** `verb` is approve, or reject with a reason. */
 export const ownKeyCommand = ({ status }, verb, reason) => [
-  h('p', {}, 'Run this on your own machine. It shows the request, asks you, and submits your answer.'),
+  h('p', {}, 'If ‘vaultgrid approver’ runs on this computer, it verifies the request and signs for you.'),
+  row(h('a', { class: 'button primary', href: `${APPROVER}#/request/${status.requestId}` }, 'Open in my approver')),
+  h('p', {}, 'Or run this on your own machine. It shows the request, asks you, and submits your answer.'),
   command(`vaultgrid ${verb} ${status.requestId} ${options(reason)}`),
 ];
 

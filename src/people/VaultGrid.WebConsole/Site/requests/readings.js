@@ -1,4 +1,4 @@
-// Requests in plain words, as the relay reads them from their bytes (RequestReading.cs).
+// Requests in plain words, as the relay or the approver reads them from their bytes (RequestReading.cs).
 import { get } from '../api.js';
 import { jsonOf } from '../bytes.js';
 

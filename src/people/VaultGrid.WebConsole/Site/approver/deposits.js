@@ -1,0 +1,54 @@
+// Deposits that screening holds, as the sheets say that a release signs (DepositRoutes.cs).
+import { all, post } from '../api.js';
+import { hearsay, legend } from '../requests/hearsay.js';
+import { button, closeDialog, form, openDialog } from '../ui/controls.js';
+import { h } from '../ui/dom.js';
+import { aside, card, facts } from '../ui/layout.js';
+import { right, table } from '../ui/table.js';
+import { address, quoted, said, who } from '../ui/text.js';
+import { keyPath, reasonField } from './forms.js';
+
+export const askDeposits = (key, state) => all(`${keyPath(key)}/deposits`, { state });
+
+const releasers = deposit => deposit.hearsay.verdicts.filter(verdict => verdict.clears).map(verdict => verdict.by);
+
+export const awaits = (deposit, caller) => !releasers(deposit).includes(who(caller));
+
+export function whyHeld(deposit) {
+  const refusal = deposit.hearsay.verdicts.findLast(verdict => !verdict.clears);
+  return hearsay(refusal ? ['Refused: ', quoted(refusal.reason)] : 'Waits for its screener');
+}
+
+function confirmRelease(key, deposit, refresh) {
+  async function send({ reason }) {
+    await post(`${keyPath(key)}/release`, { hash: deposit.hash, reason });
+    closeDialog();
+    await refresh();
+  }
+  const { reference } = deposit.hearsay.deposit;
+  openDialog(
+    'Release this deposit?',
+    h('p', { class: 'sum' }, said(deposit.amount)),
+    facts({
+      From: said(deposit.senders),
+      To: address(deposit.to),
+      Chain: said(deposit.chain),
+      Customer: reference && hearsay(said(reference)),
+      Held: whyHeld(deposit),
+    }),
+    legend(),
+    form('Sign release', send, reasonField()),
+  );
+}
+
+export function depositCard(key, deposits, caller, refresh) {
+  const released = names => names.length > 0 && aside(hearsay('Released by ', said(names.join(', '))));
+  const columns = {
+    Amount: deposit => [h('strong', {}, said(deposit.amount)), aside(said(deposit.chain))],
+    From: deposit => said(deposit.senders),
+    Held: deposit => [whyHeld(deposit), released(releasers(deposit))],
+    Action: right(deposit => awaits(deposit, caller) && button('Release', () => confirmRelease(key, deposit, refresh))),
+  };
+  const rule = aside('A deposit is credited and swept once the key’s quorum has released it.');
+  return deposits.length > 0 && card('Held deposits', table('Held deposits', deposits, columns), rule);
+}

@@ -1,0 +1,3 @@
+// What 'vaultgrid approver' serves as /console/host.js.
+export const isApprover = true;
+export const SILENCE = 'The approver does not answer. Is ‘vaultgrid approver’ still running?';

@@ -1,0 +1,53 @@
+// A key's payees and prices, from its verified policy, and the forms that change them.
+import { button, field, input } from '../ui/controls.js';
+import { h } from '../ui/dom.js';
+import { card, spread } from '../ui/layout.js';
+import { right, table } from '../ui/table.js';
+import { address, said } from '../ui/text.js';
+import { amountInput } from '../wallet/ordering.js';
+import { keyPath, propose } from './forms.js';
+
+const NAME = {
+  pattern: '[a-z][a-z0-9\\-]{0,23}',
+  autocapitalize: 'none',
+  title: 'A lower-case letter, then up to 23 lower-case letters, digits and hyphens',
+};
+
+const addPayee = key =>
+  propose(
+    'Add a payee',
+    `${keyPath(key)}/add-payee`,
+    {},
+    field('Address', input('address', { required: true, autofocus: true }), 'Get it from the payee, never from a list of payments.'),
+    field('Name', input('name', NAME), 'Optional. Orders and approvers call the payee by it.'),
+    key.lists.length > 1 && field('List', h('select', { name: 'list' }, key.lists.map(list => h('option', {}, list)))),
+  );
+
+const removePayee = (key, payee) =>
+  propose('Remove this payee', `${keyPath(key)}/remove-payee`, { address: payee.address }, h('p', {}, address(payee.address)));
+
+const setPrice = (key, { symbol, currency }) =>
+  propose(
+    `A new price of ${symbol}`,
+    `${keyPath(key)}/price`,
+    { symbol },
+    field(`Price in ${currency}`, amountInput('price', { required: true, autofocus: true })),
+  );
+
+export function payeeCard(key) {
+  const columns = {
+    Payee: payee => [payee.name && h('p', {}, h('strong', {}, said(payee.name))), address(payee.address)],
+    Lists: payee => said(payee.lists),
+    Action: right(payee => button('Remove', () => removePayee(key, payee))),
+  };
+  const top = spread(h('h2', {}, 'Payees'), button('Add a payee', () => addPayee(key)));
+  return key.payees && h('section', { class: 'card' }, top, table('Payees', key.payees, columns, 'The policy lists no payee.'));
+}
+
+export function priceCard(key) {
+  const columns = {
+    Price: price => said(price.text),
+    Action: right(price => button('Change', () => setPrice(key, price))),
+  };
+  return key.prices?.length > 0 && card('Prices', table('Prices', key.prices, columns));
+}

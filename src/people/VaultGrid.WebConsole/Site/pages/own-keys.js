@@ -1,0 +1,44 @@
+// In the approver: the keys that the person administers, and all that they can do about one.
+import { get } from '../api.js';
+import { askDeposits, depositCard } from '../approver/deposits.js';
+import { keyPath } from '../approver/forms.js';
+import { askFreezes, freezeButton, freezeCard } from '../approver/freezing.js';
+import { payeeCard, priceCard } from '../approver/payees.js';
+import { summary } from '../requests/brief.js';
+import { hearsayCard, legend } from '../requests/hearsay.js';
+import { hash } from '../ui/copy.js';
+import { failure, fold, heading, link, spread } from '../ui/layout.js';
+import { later } from '../ui/live.js';
+import { table } from '../ui/table.js';
+import { said } from '../ui/text.js';
+
+const EVERY_MS = 15_000;
+
+async function list() {
+  const columns = { Key: key => link(`keys/${key.key}`, said(key.name)), Hash: key => hash(key.key) };
+  return [
+    heading('Keys', 'Open a key to change its payees and prices, release a deposit, or freeze it.'),
+    hearsayCard('Your keys', table('Your keys', await get('/console/api/keys'), columns, 'No key’s policy lists you.')),
+  ];
+}
+
+async function one({ args: [named], caller, live }) {
+  const key = await get(keyPath({ key: named }));
+  const askHeld = async () => (await Promise.all(['refused', 'waiting'].map(state => askDeposits(key, state)))).flat();
+
+  // Neither of these may keep anybody from freezing.
+  const freezes = live(() => askFreezes(key), all => all.map(freeze => freezeCard(key, freeze)), EVERY_MS);
+  const deposits = live(askHeld, (held, refresh) => depositCard(key, held, caller, refresh), EVERY_MS);
+  const refresh = () => freezes.then(region => region.refresh(), failure);
+  return [
+    spread(heading(said(key.name), `Policy ${key.number}, verified against your pins.`), freezeButton(key, refresh)),
+    later(freezes),
+    later(deposits),
+    payeeCard(key),
+    priceCard(key),
+    fold('The whole policy', summary(key.summary)),
+    legend('This program has verified or decoded the others.'),
+  ];
+}
+
+export default visit => (visit.args.length > 0 ? one(visit) : list());
