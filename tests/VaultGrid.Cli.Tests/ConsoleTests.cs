@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text.Json.Nodes;
 using VaultGrid.Cli.Tests.Scripts;
 using VaultGrid.Crypto;
 using VaultGrid.LocalGrid;
@@ -36,6 +37,10 @@ public sealed class ConsoleTests(ITestOutputHelper output)
         using var names = await ConsoleDevice.PrepareAsync(grid, chain, patience.Token);
         await WorkTogetherAndFailAsync(grid, patience.Token);
 
+        await using var liar = new LyingRelay(grid);
+        liar.Change("GET /requests/*", status => LieAsTold(status, Path.Combine(grid.Ceremony.Directory, "lie.json")));
+        await liar.StartAsync();
+
         using var warm = WarmProgram.Start([]);
         string[] arguments =
         [
@@ -48,6 +53,7 @@ public sealed class ConsoleTests(ITestOutputHelper output)
             grid.Address.Port.ToString(CultureInfo.InvariantCulture),
             grid.ConsoleAddress!.ToString(),
             chain.Url.ToString(),
+            liar.Address.GetLeftPart(UriPartial.Authority),
         ];
         var result = await Command.RunAsync("env", arguments, Repository.PathOf("tests", "browser")).WaitAsync(patience.Token);
         output.WriteLine(result.Output);
@@ -56,6 +62,13 @@ public sealed class ConsoleTests(ITestOutputHelper output)
         // This payee got one payment, though it was ordered several times, and none of those that were rejected or cancelled.
         var paid = await chain.CallAsync("eth_getBalance", "0x52908400098527886E0F7030069857D2E4169EE7", "latest");
         Assert.Equal($"0x{1_500_000_000_000_000_000:x}", paid.GetString());
+    }
+
+    // The browser's script writes the file (grid.mjs).
+    private static void LieAsTold(JsonNode status, string file)
+    {
+        foreach (var (member, value) in File.Exists(file) ? JsonNode.Parse(File.ReadAllText(file))!.AsObject() : [])
+            status[member] = value?.DeepClone();
     }
 
     // A ceremony and two sessions that go well, then a ceremony that misses a node.

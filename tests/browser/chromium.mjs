@@ -25,7 +25,7 @@ export async function openBrowser() {
       '--disable-component-update',
       '--disable-gpu',
       '--disable-quic',
-      '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE localhost',
+      '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE localhost, EXCLUDE 127.0.0.1',
     ],
     viewport: { width: 1440, height: 900 },
   });

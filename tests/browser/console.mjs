@@ -8,4 +8,5 @@ import './console/approving.mjs';
 import './console/looking.mjs';
 import './console/reading.mjs';
 import './console/phone.mjs';
+import './console/deciding.mjs';
 import './console/limits.mjs';

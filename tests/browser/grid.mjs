@@ -3,11 +3,12 @@ import assert from 'node:assert/strict';
 import { execFileSync, spawn } from 'node:child_process';
 import { createHash, sign, X509Certificate } from 'node:crypto';
 import { once } from 'node:events';
-import { readFileSync } from 'node:fs';
+import { readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { createInterface } from 'node:readline';
 import { setTimeout } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 
-const [directory, port, local, chainUrl] = process.argv.slice(2);
+const [directory, port, local, chainUrl, lyingRelay] = process.argv.slice(2);
 const program = fileURLToPath(new URL('../../bin/vaultgrid', import.meta.url));
 process.chdir(directory);
 
@@ -47,6 +48,34 @@ export async function serving(line, work) {
   }
 }
 
+/** Starts an administrator's own approver behind the lying relay. It has their certificate, and no client's. */
+export async function startApprover(number) {
+  const own = `--admin-cert admin-${number}.pem --admin-key admin-${number}.key --admin-passphrase-file passphrase`;
+  const line = `approver ${own} --grid ${lyingRelay} --grid-authorities authorities.pem --pins pins.json --port 0`;
+  const service = spawn(program, line.split(' '), {
+    env: { ...process.env, VAULTGRID_CONTEXT: `admin-${number}/context.json` },
+    stdio: ['ignore', 'pipe', 'inherit'],
+  });
+  for await (const printed of createInterface(service.stdout))
+    if (printed.startsWith('console:')) return { address: new URL(printed.split(/\s+/)[1]), stop: () => service.kill() };
+  assert.fail('the approver has ended');
+}
+
+/** From now on, the lying relay puts these members into each request that it is asked for. */
+export function lie(members) {
+  writeFileSync('lie.new', JSON.stringify(members));
+  renameSync('lie.new', 'lie.json');
+}
+
+/** A certificate, and its key's signature of a statement. */
+export function signedBy(name, statement) {
+  const key = { key: readFileSync(`${name}.key`), passphrase: readFileSync('passphrase', 'utf8').trim() };
+  return {
+    certificate: hex(new X509Certificate(readFileSync(`${name}.pem`)).raw),
+    signature: hex(sign('sha256', statement, key)),
+  };
+}
+
 /** The answer or the problem; POST where a body is given, even null. */
 export async function rest(path, body) {
   const headers = { Authorization: `Bearer ${localConsole.hash.split('=')[1]}`, 'Content-Type': 'application/json' };
@@ -65,11 +94,7 @@ export function approval(number, request) {
     Buffer.from('VaultGrid/v1/approve\0'),
     createHash('sha256').update(request).digest(),
   ]);
-  const key = { key: readFileSync(`admin-${number}.key`), passphrase: readFileSync('passphrase', 'utf8').trim() };
-  return {
-    certificate: hex(new X509Certificate(readFileSync(`admin-${number}.pem`)).raw),
-    signature: hex(sign('sha256', statement, key)),
-  };
+  return signedBy(`admin-${number}`, statement);
 }
 
 /** Files an administrator's approval of a filed request. */

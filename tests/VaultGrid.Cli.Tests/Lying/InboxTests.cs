@@ -1,4 +1,3 @@
-using System.Text;
 using VaultGrid.Crypto;
 using VaultGrid.Enclave.Contracts;
 using VaultGrid.Model;
@@ -14,7 +13,7 @@ public sealed class InboxTests(LyingGrid grid) : LyingGridTest(grid)
     [Fact]
     public async Task Relay_cannot_swap_the_request_behind_an_id()
     {
-        var (asked, other) = (await FileAsync(), await FileAsync());
+        var (asked, other) = (await Real.FileInvoiceAsync(), await Real.FileInvoiceAsync());
         var approve = $"vaultgrid approve {asked.Request.Id} {Admin} --yes";
         var twin = RequestDocument.Of(other.Request with { Id = asked.Request.Id, Purpose = "the relay's own" });
         var served = other;
@@ -34,7 +33,7 @@ public sealed class InboxTests(LyingGrid grid) : LyingGridTest(grid)
     [Fact]
     public async Task Silo_cannot_have_a_rejected_request_signed()
     {
-        var request = await FileAsync();
+        var request = await Real.FileInvoiceAsync();
 
         await User.RunAsync($"vaultgrid reject {request.Request.Id} --reason 'paid already' {Admin} --yes");
 
@@ -45,7 +44,7 @@ public sealed class InboxTests(LyingGrid grid) : LyingGridTest(grid)
     [Fact]
     public async Task Reason_that_a_relay_made_up_stays_text()
     {
-        var id = (await FileAsync()).Request.Id;
+        var id = (await Real.FileInvoiceAsync()).Request.Id;
         await User.FailAsync($"vaultgrid reject {id} --reason \"$(printf 'a\\033[2Jb')\" {Admin} --yes", "visible text");
         await User.RunAsync($"vaultgrid reject {id} --reason '[red]<b>no</b>[/]' {Admin} --yes");
         Assert.Contains("[red]<b>no</b>[/]", (await User.RunAsync($"vaultgrid request status {id}")).Output, StringComparison.Ordinal);
@@ -60,7 +59,7 @@ public sealed class InboxTests(LyingGrid grid) : LyingGridTest(grid)
     [Fact]
     public async Task One_sitting_takes_one_passphrase_and_goes_on_after_a_no()
     {
-        RequestDocument[] requests = [await FileAsync(), await FileAsync(), await FileAsync()];
+        RequestDocument[] requests = [await Real.FileInvoiceAsync(), await Real.FileInvoiceAsync(), await Real.FileInvoiceAsync()];
         var ids = string.Join(' ', requests.Select(request => request.Request.Id));
         var alone = $"env -u VAULTGRID_CLIENT_CERT -u VAULTGRID_CLIENT_KEY VAULTGRID_GRID={Real.Address.GetLeftPart(UriPartial.Authority)}";
 
@@ -73,26 +72,5 @@ public sealed class InboxTests(LyingGrid grid) : LyingGridTest(grid)
             requests.Select(async one => (await Real.Client.GetRequestAsync(one.Request.Id, Cancel)).Value.Approvals)
         );
         Assert.True(approvals is [1, 0, 1], run.Output);
-    }
-
-    private async Task<RequestDocument> FileAsync()
-    {
-        var key = (await Real.Client.GetKeyAsync(new ClusterId(1), KeyId.Parse("treasury"), Cancel)).Value;
-        var request = RequestDocument.Of(
-            new SignRequest
-            {
-                Key = key.Key,
-                Path = DerivationPath.Parse("m/44'/60'/0'/0/0").Value,
-                Subject = new SigningSubject.Digest(Hash256.Sha256(Encoding.UTF8.GetBytes("invoice"))),
-                Id = RequestId.FromRandom(Guid.NewGuid().ToByteArray()),
-                Cluster = key.Cluster,
-                Policy = key.Policy,
-                Revocations = 1,
-                Expires = DateTimeOffset.FromUnixTimeSeconds(DateTimeOffset.UtcNow.AddHours(1).ToUnixTimeSeconds()),
-                Purpose = "an invoice",
-            }
-        );
-        Assert.Null((await Real.Client.SubmitAsync(new(request.Utf8), Cancel)).Refusal);
-        return request;
     }
 }

@@ -37,13 +37,13 @@ internal sealed class RequestRoutes
         return JsonSerializer.SerializeToNode(page, VaultGridJson.Answers.PageRequestStatus)!;
     }
 
-    // The pages go on with the id in the status.
+    // The pages go on with the id in the status, and read a request again when its hash there changes.
     private static async Task<PendingRequest> FetchAsync(ApproverCall call)
     {
         if (!RequestId.TryParse(call.Route("id"), out var id))
             throw CommandEndedException.Usage("this link has no request's id");
         var request = await PendingRequest.FetchAsync(call.Run, id);
-        return request with { Status = request.Status! with { RequestId = id } };
+        return request with { Status = request.Status! with { RequestId = id, Hash = request.Hash } };
     }
 
     private static async Task<PendingRequest> FetchShownAsync(ApproverCall call, ShownHashes shown)
