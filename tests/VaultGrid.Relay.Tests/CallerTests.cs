@@ -56,7 +56,7 @@ public sealed class CallerTests(RelayFixture fixture) : IClassFixture<RelayFixtu
 
     [Fact]
     public async Task An_admin_s_certificate_is_no_caller_s() =>
-        Assert.Equal(RefusalCode.CallerRefused, await Relay.Connect(Authorities.Admin(7)).GetGridAsync(default).Code());
+        Assert.Equal(RefusalCode.CallerRefused, await Relay.Connect(Authorities.Admin(7)).GetRightsAsync(default).Code());
 
     [Fact]
     public async Task A_relay_may_not_call_for_itself_but_for_public_data()

@@ -57,12 +57,12 @@ public sealed class GuardedGridTests(GuardedGridTests.Customers customers) : ICl
     }
 
     [Fact]
-    public async Task Administrators_certificate_opens_only_their_own_requests()
+    public async Task Administrators_certificate_opens_only_their_own_requests_and_keys()
     {
         async Task<string> OpenAsync(string admin, params RefusalCode[] closed)
         {
             var passed = new List<string>();
-            foreach (var (method, target) in CallsOf(Site.As(admin)))
+            foreach (var (method, target) in CallsOf(Site.As(admin)).Where(call => !Public.Contains(call.Method.Name)))
             {
                 if (await RefusalAsync(method, target) is not { } refusal || !closed.Contains(refusal.Code))
                     passed.Add(method.Name[..^"Async".Length]);
@@ -71,7 +71,10 @@ public sealed class GuardedGridTests(GuardedGridTests.Customers customers) : ICl
             return string.Join(' ', passed);
         }
 
-        Assert.Equal("Approve Reject GetRequest", await OpenAsync("admin/1", RefusalCode.CallerRefused));
+        Assert.Equal(
+            "Approve Reject GetRequest ListKeys GetKey GetClusterRecords GetNodeState List Get GetEvidence ListScreenings AddVerdict",
+            await OpenAsync("admin/1", RefusalCode.CallerRefused)
+        );
         Assert.Equal("", await OpenAsync("admin/9", RefusalCode.CallerRefused, RefusalCode.RequestUnknown));
         var read = await Site.As("admin/1")
             .GetRequestAsync(RequestDocument.Parse(customers.Filed.Submission.Request.Span).Value.Request.Id, Cancellation);
@@ -84,6 +87,22 @@ public sealed class GuardedGridTests(GuardedGridTests.Customers customers) : ICl
         Assert.DoesNotContain((await Site.As("client/nova").ListRequestsAsync(waiting, Cancellation)).Value.Items, one =>
             one.Cluster == Acme
         );
+    }
+
+    [Fact]
+    public async Task Administrator_files_nothing_but_the_next_policy_of_their_own_key()
+    {
+        var policy = Site.Admins.KeyPolicy("zeta");
+        var key = (await Site.Grid.GetKeyAsync(Acme, policy.KeyId, Cancellation)).Value.Key;
+        var next = policy with { Number = policy.Number + 1, Predecessor = policy.Hash() };
+        var change = Site.Approved(Site.Admins.ChangePolicy(key, policy, next), next.ToUtf8()).Submission;
+        var admin = Site.As("admin/1");
+
+        foreach (var other in new Request[] { Site.Admins.Sign(key, policy), Site.Admins.DeleteKey(key, policy) })
+            Assert.Equal(RefusalCode.CallerRefused, (await admin.SubmitAsync(Site.Approved(other).Submission, Cancellation)).Code());
+        Assert.Equal(RefusalCode.CallerRefused, (await Site.As("admin/9").SubmitAsync(change, Cancellation)).Code());
+        Assert.Empty((await Site.As("admin/9").GetGridAsync(Cancellation)).Value.Clusters);
+        Assert.Null((await admin.SubmitAsync(change, Cancellation)).Refusal);
     }
 
     [Fact]

@@ -36,7 +36,9 @@ internal static class AdministeredKeys
         var others = await OfClustersAsync(run);
         return
         [
-            .. inUse.Where(key => Lists(key.PolicyDocument)).Select(key => (key.Key, key.KeyId))
+            .. inUse
+                .Where(key => Lists(key.PolicyDocument))
+                .Select(key => (key.Key, key.KeyId))
                 .Union(others.Where(key => Lists(key.PolicyDocument)).Select(key => (key.Key, key.KeyId))),
         ];
 
@@ -58,7 +60,9 @@ internal static class AdministeredKeys
     {
         var grid = await run.Grid.GetGridAsync(run.Cancellation).OrEnd();
         var listings = await Task.WhenAll(
-            grid.Clusters.Select(line => Listing.AllAsync(page => run.Grid.ListKeysAsync(line.Cluster, page, run.Cancellation), new PageQuery()))
+            grid.Clusters.Select(line =>
+                Listing.AllAsync(page => run.Grid.ListKeysAsync(line.Cluster, page, run.Cancellation), new PageQuery())
+            )
         );
         return [.. listings.SelectMany(listed => listed.Is(out var keys, out _) ? keys : [])];
     }

@@ -9,7 +9,10 @@ internal sealed class ApproverCommand : LeafCommand
     private const ushort DefaultPort = 8450;
 
     private readonly AdminKeyOptions _admin = new();
-    private readonly Option<ushort?> _port = Inputs.Optional<ushort?>("--port N", $"Port on 127.0.0.1; 0 takes a free one [default: {DefaultPort}]");
+    private readonly Option<ushort?> _port = Inputs.Optional<ushort?>(
+        "--port N",
+        $"Port on 127.0.0.1; 0 takes a free one [default: {DefaultPort}]"
+    );
     private readonly Option<bool> _noBrowser = Inputs.Flag("--no-browser", "Only print the address [default: in a pipe]");
 
     public ApproverCommand()

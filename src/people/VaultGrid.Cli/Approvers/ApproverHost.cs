@@ -27,11 +27,16 @@ internal static class ApproverHost
         }
         catch (Exception fault) when (fault is IOException or SocketException)
         {
-            throw CommandEndedException.Usage($"can't listen: {fault.Message}", "stop the approver that runs already, or give another port");
+            throw CommandEndedException.Usage(
+                $"can't listen: {fault.Message}",
+                "stop the approver that runs already, or give another port"
+            );
         }
 
         using var browser = opensBrowser ? new BrowserLaunch(door.Address) : null;
-        run.Screen.Show(new Report(new JsonObject { ["console"] = door.Address }).Field("console", door.Address).Line("ready; Ctrl-C stops it"));
+        run.Screen.Show(
+            new Report(new JsonObject { ["console"] = door.Address }).Field("console", door.Address).Line("ready; Ctrl-C stops it")
+        );
         await app.WaitForShutdownAsync(run.Cancellation);
         return Report.ShownAlready;
     }
@@ -40,13 +45,15 @@ internal static class ApproverHost
     {
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
         builder.Services.AddRoutingCore();
-        builder.WebHost.UseKestrelCore().ConfigureKestrel(kestrel =>
-        {
-            kestrel.AddServerHeader = false;
-            kestrel.Limits.MaxRequestBodySize = MaxBodyBytes;
-            kestrel.Limits.MaxConcurrentConnections = MaxConnections;
-            door.Listen(kestrel);
-        });
+        builder
+            .WebHost.UseKestrelCore()
+            .ConfigureKestrel(kestrel =>
+            {
+                kestrel.AddServerHeader = false;
+                kestrel.Limits.MaxRequestBodySize = MaxBodyBytes;
+                kestrel.Limits.MaxConcurrentConnections = MaxConnections;
+                door.Listen(kestrel);
+            });
         var app = builder.Build();
         app.Use((http, next) => GuardAsync(http, next, door.Origin));
         ConsoleSite.MapForApprover(app);

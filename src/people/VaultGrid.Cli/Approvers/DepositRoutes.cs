@@ -21,7 +21,12 @@ internal sealed class DepositRoutes
     {
         var key = await AdministeredKeys.OfRouteAsync(call);
         var asked = call.Http.Request.Query;
-        var query = new ScreeningQuery { State = asked["state"], After = asked["after"], Limit = PageQuery.LimitMax };
+        var query = new ScreeningQuery
+        {
+            State = asked["state"],
+            After = asked["after"],
+            Limit = PageQuery.LimitMax,
+        };
         var page = await call.Run.Grid.Wallet.ListScreeningsAsync(key.Cluster, key.Key, query, call.Run.Cancellation).OrEnd();
         var deposits = page.Items.Where(held => held.Deposit is not null).Select(held => Read(call, key, held));
         return new JsonObject { ["items"] = new JsonArray([.. deposits]), ["next"] = page.Next };

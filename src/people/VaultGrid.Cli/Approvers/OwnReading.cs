@@ -1,7 +1,6 @@
 using VaultGrid.Cli.Approvals;
 using VaultGrid.Cli.Backups;
 using VaultGrid.Cli.Requests;
-using VaultGrid.Client;
 using VaultGrid.Crypto.Ethereum;
 using VaultGrid.WebConsole;
 
@@ -48,7 +47,10 @@ internal static class OwnReading
             var key = await AdministeredKeys.FindAsync(run, request.ExistingKey()!.Value);
             var context = view.Context with { InForce = [.. view.Context.InForce, key.Policy.ToUtf8()] };
             return key.Policy.Hash() == request.Policy
-                ? view with { Context = context }
+                ? view with
+                {
+                    Context = context,
+                }
                 : Warned($"it was not written for the policy that '{key.Policy.KeyId}' has now, so don't rely on its names");
         }
         catch (CommandEndedException unverified)

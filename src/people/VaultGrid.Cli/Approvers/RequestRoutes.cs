@@ -32,9 +32,14 @@ internal sealed class RequestRoutes
     {
         var asked = call.Http.Request.Query;
         var limit = int.TryParse(asked["limit"], out var wanted) ? wanted : PageQuery.LimitMax;
-        var query = new RequestQuery { Awaits = call.Person.Identity.Uri, After = asked["after"], Limit = limit };
+        var query = new RequestQuery
+        {
+            Awaits = call.Person.Identity.Uri,
+            After = asked["after"],
+            Limit = limit,
+        };
         var page = await call.Run.Grid.ListRequestsAsync(query, call.Run.Cancellation).OrEnd();
-        return JsonSerializer.SerializeToNode(page, VaultGridJson.Answers.PageRequestStatus)!;
+        return JsonSerializer.SerializeToNode(page, VaultGridJson.Answers.RequestPage)!;
     }
 
     // The pages go on with the id in the status, and read a request again when its hash there changes.
@@ -53,7 +58,10 @@ internal sealed class RequestRoutes
         return request.Hash == hash
             ? request
             : throw CommandEndedException.Refused(
-                new Refusal(RefusalCode.RequestConflict, "nothing was signed: the grid now shows another request under this id; tell its operator")
+                new Refusal(
+                    RefusalCode.RequestConflict,
+                    "nothing was signed: the grid now shows another request under this id; tell its operator"
+                )
             );
     }
 
@@ -76,7 +84,9 @@ internal sealed class RequestRoutes
 
         var approval = new RequestApproval(call.Person.Der, call.Sign(ApprovalStatement.For(request.Hash)));
         run.Screen.Progress($"{call.Person.Identity} approved request {request.Id}, hash {request.Hash}");
-        return Json(await FiledRequests.SendAsync(run, request.File, () => run.Grid.ApproveAsync(request.Id, approval, run.Cancellation).OrEnd()));
+        return Json(
+            await FiledRequests.SendAsync(run, request.File, () => run.Grid.ApproveAsync(request.Id, approval, run.Cancellation).OrEnd())
+        );
     }
 
     private async Task<JsonNode> RejectAsync(ApproverCall call)

@@ -36,7 +36,10 @@ internal sealed record NamedKey(Hash256 Key, string Kind, KeyPolicy Policy, Clus
             KeyPolicy.Parse(status.PolicyDocument.Span).OrEnd("the grid's copy of the policy"),
             clusters,
             null
-        ) { Cluster = cluster };
+        )
+        {
+            Cluster = cluster,
+        };
     }
 
     // The holders answer for it, not the grid.

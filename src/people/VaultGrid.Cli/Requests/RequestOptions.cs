@@ -49,7 +49,8 @@ internal sealed class RequestOptions : OptionGroup
     }
 
     /// <summary>The same without options, for a purpose that was checked.</summary>
-    public static async Task<RequestTerms> DefaultTermsAsync(Invocation run, string purpose) => NewTerms(run, await FromGridAsync(run), DefaultLife, purpose);
+    public static async Task<RequestTerms> DefaultTermsAsync(Invocation run, string purpose) =>
+        NewTerms(run, await FromGridAsync(run), DefaultLife, purpose);
 
     /// <summary>Writes the request and its document, and shows both as an approver will see them.</summary>
     public Report Write(Invocation run, Request request, byte[]? document) => Write(run, request, document, new ReadingContext());

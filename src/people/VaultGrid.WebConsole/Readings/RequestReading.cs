@@ -56,7 +56,13 @@ internal sealed record RequestReading(
     }
 
     /// <summary>Arranges lines that were read from a request and its document.</summary>
-    public static RequestReading Of(RequestDocument asked, byte[]? document, ReadingContext context, IReadOnlyList<SummaryLine> lines, bool isRead)
+    public static RequestReading Of(
+        RequestDocument asked,
+        byte[]? document,
+        ReadingContext context,
+        IReadOnlyList<SummaryLine> lines,
+        bool isRead
+    )
     {
         var request = asked.Request;
         var brief = RequestBrief.Of(request, document, context, lines);

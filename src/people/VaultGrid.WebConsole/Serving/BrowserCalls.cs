@@ -11,5 +11,7 @@ internal static class BrowserCalls
 
     // A link to a request, in a chat or a mail: no page does anything before its user does.
     private static bool IsLinkToConsole(HttpRequest request) =>
-        HttpMethods.IsGet(request.Method) && request.Path.Value is ConsoleSite.Root or ConsoleSite.Root + "/" && request.Headers["Sec-Fetch-Dest"] == "document";
+        HttpMethods.IsGet(request.Method)
+        && request.Path.Value is ConsoleSite.Root or ConsoleSite.Root + "/"
+        && request.Headers["Sec-Fetch-Dest"] == "document";
 }

@@ -8,7 +8,8 @@ internal sealed class ConsoleToken(string token)
 {
     private readonly byte[] _expected = Digest($"Bearer {token}");
 
-    public bool Admits(HttpRequest request) => CryptographicOperations.FixedTimeEquals(Digest(request.Headers.Authorization.ToString()), _expected);
+    public bool Admits(HttpRequest request) =>
+        CryptographicOperations.FixedTimeEquals(Digest(request.Headers.Authorization.ToString()), _expected);
 
     private static byte[] Digest(string text) => SHA256.HashData(Encoding.UTF8.GetBytes(text));
 }

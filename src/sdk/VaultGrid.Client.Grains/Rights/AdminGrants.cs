@@ -23,10 +23,10 @@ internal sealed class AdminGrants(IGrainFactory grains, GrainVaultGrid grid, Cer
         {
             Requirement.OnSharedKey(_, var key) => await OneAsync(key, null).ConfigureAwait(false),
             Requirement.OnKey(_, var cluster, var key) => await OneAsync(key, cluster).ConfigureAwait(false),
-            Requirement.OnRequest(_, var bytes, _) =>
-                RecentRequests.Read(bytes.Span).Is(out var document, out _) && document.Request is ChangePolicyRequest change
-                    ? await OneAsync(change.Key, change.Cluster).ConfigureAwait(false)
-                    : new List<PlacedKey>(),
+            Requirement.OnRequest(_, var bytes, _) => RecentRequests.Read(bytes.Span).Is(out var document, out _)
+            && document.Request is ChangePolicyRequest change
+                ? await OneAsync(change.Key, change.Cluster).ConfigureAwait(false)
+                : new List<PlacedKey>(),
             Requirement.OnScope(_, RightsScope.OfKey key) => await AllAsync([key.Cluster]).ConfigureAwait(false),
             Requirement.SeeInto(var cluster) => await AllAsync([cluster]).ConfigureAwait(false),
             Requirement.SeeNodes(var cluster) => await AllAsync([cluster]).ConfigureAwait(false),
@@ -47,7 +47,9 @@ internal sealed class AdminGrants(IGrainFactory grains, GrainVaultGrid grid, Cer
     // A cluster that is down must not hide the keys of the others.
     private async Task<Outcome<List<PlacedKey>>> AllAsync(IEnumerable<ClusterId> clusters)
     {
-        var shared = await Listing.AllAsync(page => grid.SharedKeys.ListAsync(page, cancellation), new SharedKeyQuery()).ConfigureAwait(false);
+        var shared = await Listing
+            .AllAsync(page => grid.SharedKeys.ListAsync(page, cancellation), new SharedKeyQuery())
+            .ConfigureAwait(false);
         var asked = clusters.Select(cluster => Listing.AllAsync(page => grid.ListKeysAsync(cluster, page, cancellation), new PageQuery()));
         var listings = await Task.WhenAll(asked).ConfigureAwait(false);
         return shared.Then<List<PlacedKey>>(all => Own(all, listings.SelectMany(listed => listed.Is(out var keys, out _) ? keys : [])));

@@ -34,7 +34,10 @@ public sealed class RunningApprover(LyingGrid grid) : IAsyncLifetime
     /// <summary>Calls as its page does, but for one header; with a body, by POST.</summary>
     internal async Task<JsonNode> CallAsync(string path, JsonObject? body = null, (string Name, string Value)? header = null)
     {
-        using var request = new HttpRequestMessage(body is null ? HttpMethod.Get : HttpMethod.Post, new Uri(Address, $"/console/api/{path}"));
+        using var request = new HttpRequestMessage(
+            body is null ? HttpMethod.Get : HttpMethod.Post,
+            new Uri(Address, $"/console/api/{path}")
+        );
         request.Content = body is null ? null : new StringContent(body.ToJsonString(), Encoding.UTF8, "application/json");
         request.Headers.Authorization = new("Bearer", Address.Fragment.Split('=')[1]);
         if (header is var (name, value))

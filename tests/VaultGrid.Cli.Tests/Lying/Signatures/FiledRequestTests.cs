@@ -53,12 +53,13 @@ public sealed class FiledRequestTests(LyingGrid grid) : LyingGridTest(grid)
     }
 
     [Fact]
-    public async Task Administrator_reads_a_signed_request_without_its_signature()
+    public async Task Administrator_who_may_not_see_the_key_reads_a_signed_request_without_its_signature()
     {
         var asked = await Desk.SignAsync("treasury", Signed.Transaction, Account, 1);
         const string Admin = "--client-cert \"$C/admin-1.pem\" --client-key \"$C/admin-1.key\"";
+        Relay.Withhold("GET /clusters/*", RefusalCode.CallerRefused, status: 403);
 
-        var status = await User.JsonAsync($"vaultgrid request status {asked.Request.Id} {Admin} --grid {Real.Address}");
+        var status = await User.JsonAsync($"vaultgrid request status {asked.Request.Id} {Admin}");
 
         Assert.Equal(("done", null), ((string?)status["state"], status["signature"]));
         Assert.Contains("left out", (string?)status["unverified"], StringComparison.Ordinal);

@@ -32,7 +32,8 @@ internal static class ScreeningCommands
         return sheet;
     }
 
-    public static string SendersOf(ScreeningSheet sheet) => string.Join(", ", sheet.HasUnknownParty ? sheet.Parties.Append("somebody whom the chain doesn't tell") : sheet.Parties);
+    public static string SendersOf(ScreeningSheet sheet) =>
+        string.Join(", ", sheet.HasUnknownParty ? sheet.Parties.Append("somebody whom the chain doesn't tell") : sheet.Parties);
 
     /// <summary>The key of an account, with a cluster that holds it.</summary>
     public static async Task<(ClusterId Cluster, Hash256 Key)> KeyOfAsync(Invocation run, string account) =>

@@ -32,10 +32,7 @@ internal sealed class ScreeningReleaseCommand : LeafCommand
 
         var shown = new Report(new JsonObject())
             .Field("deposit", $"{line.Amount} smallest units of {line.Asset} to {line.Beneficiary} on {line.Chain}")
-            .Field(
-                "senders",
-                ScreeningCommands.SendersOf(sheet)
-            )
+            .Field("senders", ScreeningCommands.SendersOf(sheet))
             .Field("says the grid", $"{string.Concat(held.Effects)}; {held.Deposit!.Screening?.Reason ?? held.State}")
             .Field("your reason", reason);
         Confirmation.Ask(run, shown, run.Get(_yes), $"release as {sitting.Signer.Identity}?");
