@@ -8,6 +8,9 @@ namespace VaultGrid.Model;
 /// <remarks>It compares the members as they are signed, so a member that a later version adds can't change unseen.</remarks>
 public static class Differences
 {
+    // What ties a document to the earlier ones. OpenRequests tells what the last two mean.
+    private static readonly string[] Links = ["v", "number", "predecessor", KeptRequests.PoliciesMember, KeptRequests.UnnamedMember];
+
     private static readonly Dictionary<string, string> Labels = new(StringComparer.Ordinal)
     {
         ["adapters"] = "required adapter",
@@ -93,6 +96,18 @@ public static class Differences
         return Between(Members(before.ToUtf8()), Members(after.ToUtf8()));
     }
 
+    /// <summary>What a key's next policy does to the signing requests that are open.</summary>
+    public static string OpenRequests(KeyPolicy next)
+    {
+        ArgumentNullException.ThrowIfNull(next);
+        if (next.Kept.IsEmpty)
+            return "all end with this change";
+        var ended = next.Kept.Unnamed.Any(one => one.LastPolicy == next.Number - 1)
+            ? "; those for a payee or token that is removed or renamed end"
+            : "";
+        return $"those since policy {next.OldestKept()} stay open, and the new policy judges them{ended}";
+    }
+
     /// <summary>The changes of a policy that are easy to overlook and hard to undo.</summary>
     public static IEnumerable<string> Warnings(KeyPolicy before, KeyPolicy after)
     {
@@ -123,7 +138,7 @@ public static class Differences
     private static ImmutableArray<Difference> Between(Dictionary<string, CanonicalValue> before, Dictionary<string, CanonicalValue> after)
     {
         var differences = ImmutableArray.CreateBuilder<Difference>();
-        foreach (var member in before.Keys.Union(after.Keys).Except(["v", "number", "predecessor"]).Order(StringComparer.Ordinal))
+        foreach (var member in before.Keys.Union(after.Keys).Except(Links).Order(StringComparer.Ordinal))
         {
             var label = Labels.GetValueOrDefault(member, member);
             var (old, next) = (before.GetValueOrDefault(member), after.GetValueOrDefault(member));

@@ -127,7 +127,14 @@ public sealed record KeyPolicy
         && CertificateIdentity.Parse(permission.Identity).Is(out var client, out _)
         && Rules?.Screeners.Except(Rules.Rules.SelectMany(rule => rule.Callers)).Contains(client.Name) is true;
 
-    private bool NeedsVersion7 => !OwnPasskeys.IsEmpty;
+    /// <summary>The requests that stay open. A copy with another predecessor keeps none, so no successor inherits them by mistake.</summary>
+    internal KeptRequests Kept
+    {
+        get => field.Policies is [.., var last] && last == Predecessor ? field : KeptRequests.None;
+        init;
+    } = KeptRequests.None;
+
+    private bool NeedsVersion7 => !Kept.IsEmpty || !OwnPasskeys.IsEmpty;
 
     private bool NeedsScreeningVersion => Rules is { Prices.IsEmpty: false } or { Screeners.IsEmpty: false };
 
@@ -182,6 +189,7 @@ public sealed record KeyPolicy
         if (!OwnPasskeys.IsEmpty)
             writer.AddAll(OwnPasskeyList.Member, OwnPasskeys);
         PolicyNames.AddTo(writer, this);
+        Kept.AddTo(writer);
         return writer.ToUtf8();
     }
 
@@ -224,6 +232,7 @@ public sealed record KeyPolicy
             OwnPasskeys = OwnPasskeyList.Take(reader),
             Names = PolicyNames.TakePeople(reader),
             TokenNames = PolicyNames.TakeTokens(reader),
+            Kept = KeptRequests.Take(reader),
         };
         if (reader.Version == VersionWithPermissions && !policy.NeedsPermissions)
             reader.Fail("a policy without permissions and refresh is written in version 1");
@@ -253,11 +262,11 @@ public sealed record KeyPolicy
             );
     }
 
-    /// <summary>Checks that this policy may follow another: same key, next number, names it by hash.</summary>
+    /// <summary>Checks that this policy may follow another: same key, next number, names it by hash, revives no request.</summary>
     public Outcome<Done> CheckFollows(KeyPolicy predecessor)
     {
         ArgumentNullException.ThrowIfNull(predecessor);
-        if (KeyId != predecessor.KeyId || Number != predecessor.Number + 1 || Predecessor != predecessor.Hash())
+        if (KeyId != predecessor.KeyId || Number != predecessor.Number + 1 || Predecessor != predecessor.Hash() || !KeptRequests.Follow(predecessor, this))
             return new Refusal(
                 RefusalCode.StateConflict,
                 $"policy {Number} of '{KeyId}' does not follow policy {predecessor.Number} of '{predecessor.KeyId}'"

@@ -80,7 +80,8 @@ internal sealed class RequestCheck(EnclaveClock clock, CertificateGate certifica
         // For a signature this is asked once the transaction is read: see ApprovedRequest.CheckNotRejected.
         if (document.Request is not SignRequest && state.Rejected.Check(document).Refusal is { } rejected)
             return rejected;
-        if (!policies.InForce(document.Request.PolicyAt(state)).Is(out var policy, out refusal))
+        var judging = document.Request is SignRequest sign ? policies.For(sign) : policies.InForce(document.Request.PolicyAt(state));
+        if (!judging.Is(out var policy, out refusal))
             return refusal;
         return Revocations(document.Request, state).Is(out _, out refusal) ? policy : refusal;
     }

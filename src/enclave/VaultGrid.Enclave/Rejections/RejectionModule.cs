@@ -60,7 +60,7 @@ internal sealed class RejectionModule(EnclaveClock clock, CertificateGate certif
     // The policy whose administrators approve it.
     private static Outcome<KeyPolicy> PolicyOf(Request request, VaultState state) =>
         request is SignRequest or ChangePolicyRequest
-            ? state.Keys.Find(request.ExistingKey()!.Value).Then(key => key.Policies.InForce(request.Policy))
+            ? state.Keys.Find(request.ExistingKey()!.Value).Then(key => key.Policies.For(request))
             : state.Admins!.InForce(request.PolicyAt(state));
 
     private static AuditNote NoteOf(RequestDocument document, IReadOnlyList<Rejection> rejections) =>

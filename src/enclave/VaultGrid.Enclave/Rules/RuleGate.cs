@@ -32,6 +32,8 @@ internal sealed class RuleGate(LimitKeeper limits, KeySigner signer, NonceKeeper
         CallContext context
     )
     {
+        if (request is not null && key.Policies.Current.CheckMeaning(request.Request, reading).Refusal is { } changed)
+            return changed;
         return request?.Request is SignRequest { Keepers: not null }
             ? nonces.Keep(key, request, reading(), signers, AskRules, context).Refusal
             : AskRules();
@@ -99,7 +101,7 @@ internal sealed class RuleGate(LimitKeeper limits, KeySigner signer, NonceKeeper
         var kept = waiting.Begun.IsEmpty ? default(Done) : key.BeginWaiting(asker.Document, Add);
         return kept.Then<Done>(_ => new Refusal(
             RefusalCode.PolicyWaiting,
-            $"the request is approved and waits until {Model.Json.UtcTime.Format(waiting.Until)}; a change of the policy ends it"
+            $"the request is approved and waits until {Model.Json.UtcTime.Format(waiting.Until)}; until then administrators can reject it"
         ));
 
         WaitingRequests Add(WaitingRequests before) =>

@@ -4,7 +4,7 @@ namespace VaultGrid.Enclave;
 
 /// <summary>
 /// Since when approved requests wait for a permit's delay, by a name for both. Outside the versioned part: who puts an older store back
-/// makes them wait anew. A change of the policy ends them all, since they name the policy that they were approved under. Immutable.
+/// makes them wait anew. So does a change of their permit, in a policy that keeps requests. Immutable.
 /// </summary>
 internal sealed class WaitingRequests : IUnversionedSection
 {

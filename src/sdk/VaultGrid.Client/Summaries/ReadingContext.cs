@@ -54,6 +54,15 @@ public sealed record ReadingContext
         return Policy(request.Policy);
     }
 
+    /// <summary>
+    /// The policy that will judge a request: a later one that keeps it, or else its own. A later one is only the grid's word, so count
+    /// approvals by it, and take no payee's or token's name from it.
+    /// </summary>
+    public KeyPolicy? JudgeOf(Request request) =>
+        InForce
+            .Select(utf8 => KeyPolicy.Parse(utf8.Span).Is(out var policy, out _) && policy.Keeps(request) ? policy : null)
+            .MaxBy(policy => policy?.Number) ?? PolicyOf(request);
+
     /// <summary>The policy's names, with <see cref="Descriptors"/>.</summary>
     public KnownNames NamesFor(Request request)
     {

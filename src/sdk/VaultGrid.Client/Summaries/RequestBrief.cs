@@ -6,7 +6,7 @@ namespace VaultGrid.Client;
 /// <summary>A request as approvers read it, in the terminal and in the console: what matters first, technical members apart.</summary>
 /// <param name="Headline">All of it in one line.</param>
 /// <param name="Facts">What is asked. Show all of them. A value that only the grid vouches for ends with <c>says the grid</c>.</param>
-/// <param name="Changes">How the request's document differs from the one that it replaces.</param>
+/// <param name="Changes">How the request's document differs from the one that it replaces; what that loosens comes first.</param>
 /// <param name="Warnings">What deserves a second look. Show all of them.</param>
 /// <param name="Details">What may be folded away: it repeats the facts in technical terms.</param>
 /// <param name="Approvals">
@@ -79,6 +79,12 @@ public sealed record RequestBrief(
             facts.Add(new SummaryLine("changes", "can't be shown without the document that is replaced; the whole new one follows"));
         }
 
+        if (request is ChangePolicyRequest asked && Alone(document).Policy(asked.NextPolicy) is { } next)
+            facts.Add(new SummaryLine("open requests", Differences.OpenRequests(next)));
+        var judge = context.JudgeOf(request);
+        if (judge?.Keeps(request) is true)
+            facts.Add(new SummaryLine("judged by", $"the later policy {judge.Number}, with its rules and prices, {GridsWord}"));
+
         var birth = request.ExistingKey() is { } key ? context.Birth(key) : null;
         if (birth is not null)
             facts.Add(new SummaryLine("key's name", birth.KeyId.ToString()));
@@ -92,9 +98,9 @@ public sealed record RequestBrief(
             change?.Differences ?? [],
             warnings,
             [.. rest.Where(folds)],
-            policy is null || context.Status is null || request.Policies is not null
+            judge is null || context.Status is null || request.Policies is not null
                 ? null
-                : ProgressOf(request, document, policy, context.Status)
+                : ProgressOf(request, document, judge, context.Status)
         );
     }
 
@@ -135,7 +141,7 @@ public sealed record RequestBrief(
 
     private static Change? Compare(KeyPolicy? before, Hash256 next, byte[]? document) =>
         before is not null && Alone(document).Policy(next) is { } after
-            ? new Change(Differences.Between(before, after), [.. Differences.Warnings(before, after)])
+            ? new Change([.. Loosenings.Between(before, after), .. Differences.Between(before, after)], [.. Differences.Warnings(before, after)])
             : null;
 
     private static ReadingContext Alone(byte[]? document) => new() { InForce = [document] };

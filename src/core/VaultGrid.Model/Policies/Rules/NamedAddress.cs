@@ -32,8 +32,16 @@ public readonly record struct NamedAddress(string List, string Address)
             : Malformed(refusal.Detail);
     }
 
+    /// <summary>True where rules take both for one address, in whatever lists.</summary>
+    public bool HasAddressOf(NamedAddress other) => RuleNames.MatchKeyOf(Address) == RuleNames.MatchKeyOf(other.Address);
+
+    /// <summary>True where both addresses are of one family of chains.</summary>
+    public bool HasFamilyOf(NamedAddress other) => FamilyOf(Address) == FamilyOf(other.Address);
+
     /// <inheritdoc/>
     public override string ToString() => $"{List} {Address}";
+
+    private static ChainFamily? FamilyOf(string address) => ChainFamilies.All.FirstOrDefault(one => one.SpellingOf(address) is not null);
 
     private static Refusal Malformed(string why) => new(RefusalCode.PolicyMalformed, why);
 }

@@ -40,6 +40,7 @@ public sealed class PolicyRule : IEquatable<PolicyRule>
         (Delay, Ends) = (delays is [var delay] ? delay : null, ends is [var end] ? end : null);
         _text = text.ToString();
         Scope = text.Without("each", "total", "fee", "fee-total", "after", "until");
+        Subject = text.Without("each", "total", "fee", "fee-total", "after", "until", "with", "by", "screened");
         Fault = text.Fault ?? Misfit(delays.Length, ends.Length, screeners.Length);
     }
 
@@ -109,9 +110,15 @@ public sealed class PolicyRule : IEquatable<PolicyRule>
     /// <summary>The rule without amounts and times: what it is for, and who may.</summary>
     internal string Scope { get; }
 
+    /// <summary>Only what it is for.</summary>
+    internal string Subject { get; }
+
     private uint? Kinds { get; }
 
     private string? Fault { get; }
+
+    /// <summary>True where a clause names this list.</summary>
+    public bool Names(string list) => Beneficiaries.Contains(list) || Contracts.Contains(list) || Tests.Any(test => test.Value == list);
 
     /// <summary>Reads a rule in its one spelling; <c>policy.malformed</c> says what is wrong, or how it is written.</summary>
     public static Outcome<PolicyRule> Parse(string text)

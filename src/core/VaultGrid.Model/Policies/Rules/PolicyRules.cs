@@ -159,6 +159,10 @@ public sealed class PolicyRules
             ? new Refusal(RefusalCode.PolicyMalformed, "a screener is named as in its certificate: screen for vaultgrid://client/screen")
             : new PolicyRules(Rules, Tokens, Addresses, Groups, Descriptors, Prices, name, Lookups);
 
+    /// <summary>The same rules with other lists and prices.</summary>
+    public Outcome<PolicyRules> With(IEnumerable<NamedAddress> addresses, IEnumerable<PolicyPrice> prices) =>
+        CreateWithPrices(Rules, Tokens, addresses, Groups, Descriptors, prices).Then(all => all.WithDepositScreener(DepositScreener));
+
     /// <summary>How many decimals an amount in a rule has: those of a token, or of the money. Null for any other symbol.</summary>
     public int? DecimalsOf(string symbol) => Lookups.DecimalsOf(symbol);
 

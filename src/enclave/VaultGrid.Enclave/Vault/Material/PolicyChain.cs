@@ -115,6 +115,9 @@ internal sealed class PolicyChain
             );
     }
 
+    /// <summary>The policy that judges a request about a key: the one in force, if the request names it or is kept by it.</summary>
+    public Outcome<KeyPolicy> For(Request request) => Current.Keeps(request) ? Current : InForce(request.Policy);
+
     /// <summary>The policy that a record names: one that was in force at the record's time, as far as this chain tells.</summary>
     public Outcome<KeyPolicy> InForceAt(Hash256 named, DateTimeOffset time)
     {

@@ -70,6 +70,8 @@ public sealed record PolicyPrice
             : UInt256.FromBigEndian(value.ToByteArray(isUnsigned: true, isBigEndian: true));
     }
 
+    internal bool IsAtMostHalfOf(PolicyPrice other) => 2 * _units <= other._units;
+
     private static BigInteger Wide(UInt256 number) => new(number.ToMinimalBigEndian(), isUnsigned: true, isBigEndian: true);
 
     private static Refusal Malformed(string why) => new(RefusalCode.PolicyMalformed, why);
