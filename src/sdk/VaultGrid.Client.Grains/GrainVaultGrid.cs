@@ -185,8 +185,11 @@ public sealed partial class GrainVaultGrid : IVaultGrid
     }
 
     /// <inheritdoc/>
-    public Task<Outcome<RequestStatus>> GetRequestAsync(RequestId request, CancellationToken cancellationToken) =>
-        GrainDoor.AskAsync(() => Grid.GetRequestAsync(request, cancellationToken), Mapping.ToStatus);
+    public async Task<Outcome<RequestStatus>> GetRequestAsync(RequestId request, CancellationToken cancellationToken)
+    {
+        var found = await GrainDoor.AskAsync(() => Grid.GetRequestAsync(request, cancellationToken), Mapping.ToStatus).ConfigureAwait(false);
+        return found.Is(out var status, out _) ? await FormerPolicy.AddAsync(_grains, status, cancellationToken).ConfigureAwait(false) : found;
+    }
 
     /// <inheritdoc/>
     public Task<Outcome<Page<RequestStatus>>> ListRequestsAsync(RequestQuery query, CancellationToken cancellationToken) =>

@@ -48,6 +48,7 @@ internal sealed class CallOrder : IOutgoingGrainCallFilter, IIncomingGrainCallFi
         typeof(AuthoritiesGrain),
         typeof(SharedKeyListGrain),
         typeof(BackupHistoryGrain),
+        typeof(FormerPolicyGrain),
         typeof(RejectionsGrain),
         typeof(AuditLogGrain),
         typeof(GridGrain),

@@ -13,6 +13,10 @@ public static class PolicySuccession
     {
         ArgumentNullException.ThrowIfNull(changed);
         ArgumentNullException.ThrowIfNull(inForce);
+
+        // Its approvals look like those of its holder's key, and one that doesn't verify spoils a request's others.
+        if (keepsRequests && changed.Admins.SelectMany(inForce.OwnPasskeysOf).Except(changed.OwnPasskeys).Any())
+            return new Refusal(RefusalCode.PolicyMalformed, "a change that removes an own passkey can't keep the requests that are open");
         var next = changed with { Number = inForce.Number + 1, Predecessor = inForce.Hash(), Kept = KeptRequests.None };
         if (keepsRequests)
             next = WithAllThatFits(next, KeptRequests.After(inForce, next));

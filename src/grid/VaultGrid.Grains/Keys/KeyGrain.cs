@@ -154,6 +154,9 @@ internal sealed class KeyGrain([Kept("key")] Kept<KeyState> kept, IRequestHistor
         if (!EvidenceReading.Read(key, _cluster, evidence.Value, threshold).Is(out var report, out refusal))
             return refusal;
 
+        if (kept.State.Report is { } former && former.Policy != report.Policy)
+            await GrainFactory.KeepFormerPolicyAsync(former.PolicyDocument);
+
         // Under another policy other paths may be shown.
         await kept.WriteAsync(state => state with { Report = report, Accounts = [] }, cancellationToken);
         return report;

@@ -6,16 +6,59 @@ using VaultGrid.Model.Wire;
 namespace VaultGrid.Grains.Approvals;
 
 /// <summary>Policies that this silo has seen, by their hash: a hash never changes its meaning. For early answers only.</summary>
-internal sealed class PolicyView(OtherSites sites)
+internal sealed class PolicyView(OtherSites sites, TimeProvider time)
 {
     // In bytes of documents: a policy with an address book weighs as much as a hundred without.
     private const long MaxBytes = 8 * 1024 * 1024;
 
     private readonly ConcurrentDictionary<Hash256, KeyPolicy> _known = new();
+    private readonly ConcurrentDictionary<Hash256, bool> _unshared = new();
+    private readonly SuccessorLooks _looks = new(time);
     private long _bytes;
 
-    /// <summary>The policy that a request names; null where the grid has not seen it.</summary>
+    /// <summary>
+    /// The policy that judges a request: the key's newest if that keeps it, else the one that it names. Null where the grid has not seen it.
+    /// </summary>
     public async ValueTask<KeyPolicy?> FindAsync(IGrainFactory grains, Request request, CancellationToken cancellationToken)
+    {
+        if (request is ChangePolicyRequest)
+            _looks.ExpectChange(request.Policy);
+        if (
+            request is SignRequest sign
+            && sign.Policy != default
+            && _looks.IsDue(sign.Policy, _known.GetValueOrDefault(sign.Policy))
+            && await NewestAsync(grains, sign, cancellationToken) is { } newest
+            && newest.Keeps(sign)
+        )
+        {
+            _looks.ExpectChange(sign.Policy);
+            return newest;
+        }
+
+        return await NamedAsync(grains, request, cancellationToken);
+    }
+
+    // Asking for a key that isn't shared has the other sites searched, so that is done once.
+    private async Task<KeyPolicy?> NewestAsync(IGrainFactory grains, SignRequest request, CancellationToken cancellationToken)
+    {
+        if (
+            !_unshared.ContainsKey(request.Key)
+            && (await grains.GetGrain<ISharedKeyGrain>(request.Key.ToString()).GetPolicyAsync(cancellationToken)).Value is { } shared
+        )
+            return Take(shared.Document);
+        foreach (var cluster in (request.Clusters?.All ?? [request.Cluster]).Where(cluster => sites.Of(cluster) is null))
+        {
+            if (Take(await OfClusterKeyAsync(grains, cluster, request.Key, cancellationToken)) is not { } policy)
+                continue;
+            _unshared[request.Key] = true;
+            return policy;
+        }
+
+        _unshared.TryRemove(request.Key, out _);
+        return null;
+    }
+
+    private async ValueTask<KeyPolicy?> NamedAsync(IGrainFactory grains, Request request, CancellationToken cancellationToken)
     {
         if (_known.TryGetValue(request.Policy, out var known))
             return known;
@@ -45,8 +88,7 @@ internal sealed class PolicyView(OtherSites sites)
             ?? default;
         foreach (var cluster in clusters.Where(cluster => document.IsEmpty && sites.Of(cluster) is null))
             document = await OfClusterKeyAsync(grains, cluster, key, cancellationToken);
-        var hash = Hash256.Of("policy", document.Span);
-        return _known.GetValueOrDefault(hash) ?? Take(hash, document);
+        return Take(document);
     }
 
     /// <summary>The sites of a request, each with its administrators' policy; null for one that can't be had now.</summary>
@@ -121,6 +163,12 @@ internal sealed class PolicyView(OtherSites sites)
         var reader = new WireReader(report.History.Span);
         var history = ClusterHistory.Read(ref reader);
         return history.Policies.Concat(history.Records.Select(record => record.Document));
+    }
+
+    private KeyPolicy? Take(ReadOnlyMemory<byte> document)
+    {
+        var hash = Hash256.Of("policy", document.Span);
+        return _known.GetValueOrDefault(hash) ?? Take(hash, document);
     }
 
     private KeyPolicy? Take(Hash256 hash, ReadOnlyMemory<byte> document) =>

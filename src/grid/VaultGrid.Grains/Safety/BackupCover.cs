@@ -50,9 +50,10 @@ internal sealed record BackupCover(string State, string Summary, string? Remedy)
     /// <param name="shares">The key's policy and holders.</param>
     /// <param name="own">How many of the holders are at this site.</param>
     /// <param name="now">The time.</param>
-    public static BackupCover OfShares(BackupRecords records, SharesReport shares, int own, DateTimeOffset now)
+    /// <param name="earlier">Earlier policies with the same administrators and quorum. A restore carries the changes since.</param>
+    public static BackupCover OfShares(BackupRecords records, SharesReport shares, int own, DateTimeOffset now, params Hash256[] earlier)
     {
-        var bound = records.Bound.Where(backup => backup.Policy == shares.Policy).ToList();
+        var bound = records.Bound.Where(backup => backup.Policy == shares.Policy || earlier.Contains(backup.Policy)).ToList();
         var current = bound.FindAll(backup => !IsOutdated(backup, records, shares));
         if (current.Count == 0 && bound.Count > 0)
             return new(KeySafety.Outdated, "the holders have changed, so the backup can't be tested; it still restores", Renew);
@@ -89,10 +90,10 @@ internal sealed record BackupCover(string State, string Summary, string? Remedy)
         if (current.Count == 0)
             return IsEmpty(records) ? NoRecord : new(KeySafety.Outdated, "no backup is bound to the policy in force", Renew);
 
-        // For each version, when each of its parts was last tested, the latest first. Shares of different versions don't add up.
+        // For each version, when each of its parts was last tested, the latest first. Other versions or policies don't add up.
         var versions = current
             .Where(backup => backup.IsTested)
-            .GroupBy(backup => backup.Version)
+            .GroupBy(backup => (backup.Version, backup.Policy))
             .Select(same => same.GroupBy(test => test.Part, (_, tests) => tests.Max(test => test.Time)).OrderDescending().ToList())
             .ToList();
         if (versions.Where(times => times.Count >= needed).Max(times => (DateTimeOffset?)times[needed - 1]) is { } tested)

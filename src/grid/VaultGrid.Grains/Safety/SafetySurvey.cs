@@ -74,12 +74,32 @@ internal sealed class SafetySurvey(IGrainFactory grains, SharedKeyDesk desk, Dea
         var own = shares?.Holders.Count(holder => desk.Sites.IsLocal(holder.Node)) ?? 0;
         if (shares is null || own == 0)
             return null;
+        var records = await RecordsAsync(entry.Key, cancellationToken);
+        var earlier = await OfSameQuorumAsync(grain, records.Bound.Select(backup => backup.Policy).Except([shares.Policy]), cancellationToken);
         var verdict = Verdict(
             new(entry.Key, entry.KeyId, KeyCustody.Shared.Name(), [.. shares.Holders.Select(holder => holder.Node.Cluster).Distinct()]),
             HolderMargin.OfShares([.. shares.Holders.Select(_judge.OfShare)], shares.Faulty),
-            BackupCover.OfShares(await RecordsAsync(entry.Key, cancellationToken), shares, own, _now)
+            BackupCover.OfShares(records, shares, own, _now, earlier)
         );
         return await ForeignQuorum.JudgeAsync(verdict, shares.ForeignPolicy, grains, cancellationToken);
+    }
+
+    // None from before a backup for other administrators: whoever made that one was told to destroy them.
+    private async Task<Hash256[]> OfSameQuorumAsync(ISharedKeyGrain key, IEnumerable<Hash256> backedUp, CancellationToken cancellationToken)
+    {
+        var former = await Task.WhenAll(backedUp.Select(hash => grains.FindFormerPolicyAsync(hash, cancellationToken)));
+        if (former is [] || (await key.GetPolicyAsync(cancellationToken)).Value is not { } told)
+            return [];
+        var inForce = KeyPolicy.Parse(told.Document.Span).Value;
+        return
+        [
+            .. former
+                .OfType<KeyPolicy>()
+                .Where(policy => policy.Number < inForce.Number)
+                .OrderByDescending(policy => policy.Number)
+                .TakeWhile(inForce.HasQuorumOf)
+                .Select(policy => policy.Hash()),
+        ];
     }
 
     private async Task<KeySafety?> OfClustersAsync(List<(ClusterId Cluster, ClusterKey Key)> listed, CancellationToken cancellationToken)

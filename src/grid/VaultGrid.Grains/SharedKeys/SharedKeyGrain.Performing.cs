@@ -1,4 +1,5 @@
 using VaultGrid.Enclave.Contracts;
+using VaultGrid.Grains.Keys;
 
 namespace VaultGrid.Grains.SharedKeys;
 
@@ -63,6 +64,8 @@ internal sealed partial class SharedKeyGrain
             command.Only is null && records.Length > 0 && (isAgreed || document.Request is DeleteKeyRequest or RepairShareRequest);
         ImmutableArray<NodeId> done = [.. records.Select(record => record.Node)];
         var told = isAgreed && document.Request is ChangePolicyRequest ? await AskEvidenceAsync(done, key, blames, cancellationToken) : [];
+        if (told.Count > 0)
+            await GrainFactory.KeepFormerPolicyAsync(key.PolicyDocument);
         if (isBegun)
             await kept.WriteAsync(
                 state => Witnessed(state, command, told, blames).WithCarriedOut(command, records, key.Version),

@@ -10,7 +10,13 @@ internal sealed class RejectionCatchUp(IGrainFactory grains, IRequestHistory his
     /// <summary>Answers why the node did not take one of them; null where it has all that it needs.</summary>
     public async Task<Refusal?> BringAsync(NodeReport node, CancellationToken cancellationToken)
     {
-        var needed = rejected.Requests.Where(one => node.Admins == one.Policy || node.Keys.Any(key => key.Policy == one.Policy)).ToList();
+        var needed = new List<RejectedRequest>();
+        foreach (var one in rejected.Requests)
+        {
+            if (node.Admins == one.Policy || node.Keys.Any(key => key.Policy == one.Policy) || await IsKeptAsync(one, node, cancellationToken))
+                needed.Add(one);
+        }
+
         if (needed.Count == 0)
             return null;
         var enclave = grains.Enclave(node.Node);
@@ -29,6 +35,18 @@ internal sealed class RejectionCatchUp(IGrainFactory grains, IRequestHistory his
         }
 
         return first;
+    }
+
+    private async Task<bool> IsKeptAsync(RejectedRequest one, NodeReport node, CancellationToken cancellationToken)
+    {
+        if (
+            (await history.FindAsync(one.Request, cancellationToken)).Report is not { } report
+            || RecentRequests.Read(report.Request.Span).Value.Request is not SignRequest request
+            || node.Keys.FirstOrDefault(key => key.Key == request.Key) is not { } held
+        )
+            return false;
+        var told = await grains.GetGrain<IKeyGrain>($"{node.Node.Cluster}/{held.KeyId}").GetAsync(cancellationToken);
+        return told.Value is { } key && key.Policy == held.Policy && KeyPolicy.Parse(key.PolicyDocument.Span).Value.Keeps(request);
     }
 
     private static bool IsAcrossSites(RequestReport report) =>

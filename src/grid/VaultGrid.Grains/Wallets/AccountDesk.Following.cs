@@ -98,6 +98,9 @@ internal sealed partial class AccountDesk
 
         // No approval can have these signed any more, and they would hold their nonces until they expire.
         foreach (var payment in waiting.Where(payment => payment.Pending()!.Policy < terms.Key!.Policy.Number))
-            await _signing.SupersedeAsync(payment, cancellationToken);
+        {
+            if (terms.WhyEnded(payment.Pending()!, _time.GetUtcNow()) is { } why)
+                await _signing.SupersedeAsync(payment, why, cancellationToken);
+        }
     }
 }

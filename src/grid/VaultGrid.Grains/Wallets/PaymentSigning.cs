@@ -77,8 +77,8 @@ internal sealed partial class PaymentSigning(
     public bool MayBeSentElsewhere(Payment payment) =>
         payment.NeedsRequest() && payment.Versions[0].MayBeSigned && IsAcrossSites(payment.Versions[0]);
 
-    /// <summary>Gives up a transaction whose request names a policy that is no longer in force.</summary>
-    public async Task SupersedeAsync(Payment payment, CancellationToken cancellationToken)
+    /// <summary>Gives up a transaction whose request a later policy has ended.</summary>
+    public async Task SupersedeAsync(Payment payment, string why, CancellationToken cancellationToken)
     {
         if (await strangers.LookAndHoldAsync(payment) is not null)
             return;
@@ -88,13 +88,13 @@ internal sealed partial class PaymentSigning(
         await MarkLostAnswerAsync(payment, version, cancellationToken);
         var withdrawn = await requests
             .GrainOf(id)
-            .WithdrawAsync(SubmissionOf(payment, version), "the key has a new policy", cancellationToken);
+            .WithdrawAsync(SubmissionOf(payment, version), why, cancellationToken);
         if (withdrawn.Refusal?.ToRefusal().Code.IsRetriable() is true)
             return;
         if (withdrawn.Value is { } ended && EndedByItself(ended))
             await CloseAsync(payment, version, ended);
         else
-            await ledger.ChangeAsync(payment.Id, current => current.Superseded(version));
+            await ledger.ChangeAsync(payment.Id, current => current.Superseded(version, why));
     }
 
     /// <summary>To be asked before a payment is dropped: its caller or another site may have sent it, and then it is unknown.</summary>

@@ -154,11 +154,24 @@ internal sealed record PaymentTerms(WalletAccount Account, WalletKey? Key, Addre
         return RequestDocument.Of(request);
     }
 
+    /// <summary>Why a later policy has ended a transaction's request; null where that lives on.</summary>
+    public string? WhyEnded(PaymentVersion version, DateTimeOffset now)
+    {
+        var request = (SignRequest)RecentRequests.Read(version.Request.Span).Value.Request;
+        if (request.Policy == Key!.PolicyHash)
+            return null;
+        if (!Key.Policy.Keeps(request) || !Explain(request.Subject, version.Transaction).Is(out var reading, out _))
+            return PaymentDecisions.NewPolicy;
+        if (Key.Policy.CheckMeaning(request, () => reading).Refusal is not null)
+            return $"{PaymentDecisions.NewPolicy}, which has removed or renamed its payee or token";
+        return Screen(reading, now) is null ? null : $"{PaymentDecisions.NewPolicy}, whose rules don't permit it";
+    }
+
     /// <summary>A replacement under the approvals of an earlier transaction; null where they don't cover it, or count no more.</summary>
     public PaymentVersion? UnderApprovalsOf(PaymentVersion approved, PaymentVersion version, DateTimeOffset now)
     {
         var request = (SignRequest)RequestDocument.ParseApproved(approved.Request.Span).Value.Request;
-        if (now >= request.Expires || request.Policy != Key!.PolicyHash || version.FeeCeiling > approved.FeeCeiling)
+        if (now >= request.Expires || WhyEnded(approved, now) is not null || version.FeeCeiling > approved.FeeCeiling)
             return null;
         return Under(approved, version);
     }

@@ -23,7 +23,8 @@ internal static class RestorePins
                 throw Stop(
                     RefusalCode.PolicySuperseded,
                     $"your pins know policy {known.Number} of '{pin.Name}', which the restore's, number {restored.Number}, doesn't follow",
-                    $"take the backup that was made under the newest policy, or, for a shared key, the database that knows it; {forget}"
+                    "take the backup that was made under the newest policy, or, for a shared key, the database that knows it, "
+                        + $"or put the newest '.policies' file beside the backup; {forget}"
                 );
         }
     }

@@ -132,7 +132,7 @@ internal static class ShareBackups
         var report = new Report(new JsonObject { ["backups"] = new JsonArray([.. written]) })
             .Line($"wrote {shares.Count} backups of version {key.Version} into {folder}: any {key.Faulty + 1} of them hold '{key.KeyId}'")
             .Line($"{policy.Quorum} of today's {policy.Admins.Length} administrators open them for ever; only moving the funds ends that")
-            .Line("test them with 'vaultgrid key open' and 'vaultgrid key backup verify'; repeat this when policy or holders change");
+            .Line("test them with 'vaultgrid key open' and 'vaultgrid key backup verify'; repeat this for other admins, quorum or holders");
         if (shares.Count < key.Holders.Count)
             report.Line($"these are {shares.Count} of the key's {key.Holders.Count} shares; a site backs up only those of its own nodes");
         if (shares.Count <= key.Faulty)

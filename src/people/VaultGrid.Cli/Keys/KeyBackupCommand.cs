@@ -27,8 +27,10 @@ internal sealed class KeyBackupCommand : ExistingKeyVerb
         Offer(ForPolicies, [_recipients.Admins, _recipients.Recovery]);
         Offer([KeyCustody.Shared], [_allSites]);
         Offer(ForAll, [_out]);
-        if (only is null)
-            Subcommands.Add(new BackupVerifyCommand());
+        if (only is not null)
+            return;
+        Subcommands.Add(new BackupVerifyCommand());
+        Subcommands.Add(new BackupUpdateCommand());
     }
 
     protected override async Task<Report> RunAsync(Invocation run)

@@ -10,13 +10,14 @@ internal sealed class KeyPolicyCommand : ExistingKeyVerb
     private readonly Option<bool> _noRules = Inputs.Flag("--no-rules", "The key signs whatever its quorum approves");
     private readonly Option<bool> _nobody = Inputs.Flag("--permit-nobody", "No client may use the key without approvals from now on");
     private readonly Option<bool> _never = Inputs.Flag("--refresh-never", "Shares are refreshed only when administrators approve it");
+    private readonly Option<bool> _keeps = Inputs.Flag("--keep-requests", "Open signing requests stay open, and the new policy judges them");
     private readonly KeyInForce _inForce = new();
     private readonly RequestOptions _request = new();
 
     public KeyPolicyCommand(string name, string example, KeyCustody? only = null)
         : base(name, "Write the request to change a key's policy; what isn't given stays", example, only)
     {
-        Offer(ForPolicies, [.. _policy.Common, _nobody, _policy.Rules, _noRules]);
+        Offer(ForPolicies, [.. _policy.Common, _nobody, _policy.Rules, _noRules, _keeps]);
         Offer([KeyCustody.Shared], [_policy.Refresh, _never]);
         Offer(ForPolicies, [.. _inForce.All, .. _request.All]);
     }
@@ -38,8 +39,8 @@ internal sealed class KeyPolicyCommand : ExistingKeyVerb
         CheckOptions(run, key.Kind.Custody());
 
         var given = _policy.WithUsablePaths(run, _policy.Over(run, Unchanged(run, key.Policy), key.Kind), key.Kind);
-        var next = PolicyInputs.Checked(key.KnownKind is { } kind ? _policy.WithUsableAlgorithms(run, given, kind) : given);
-        _ = next.CheckFollows(key.Policy).OrEnd();
+        var usable = key.KnownKind is { } kind ? _policy.WithUsableAlgorithms(run, given, kind) : given;
+        var next = usable.Following(key.Policy, run.Get(_keeps)).OrEnd();
         NewRules.Check(run, next, run.Get(_policy.Rules), key.Policy);
         NoteLost(run, key.Policy, next);
         if (run.IsGiven(_policy.Clients) && IdlePermits.Find(next, key.Kind) is var (why, hint))
@@ -57,8 +58,6 @@ internal sealed class KeyPolicyCommand : ExistingKeyVerb
     private KeyPolicy Unchanged(Invocation run, KeyPolicy before) =>
         before with
         {
-            Number = before.Number + 1,
-            Predecessor = before.Hash(),
             Permissions = run.Get(_nobody) || run.Get(_noRules) ? [] : before.Permissions,
             Rules = run.Get(_noRules) ? null : before.Rules,
             Refresh = run.Get(_never) ? null : before.Refresh,

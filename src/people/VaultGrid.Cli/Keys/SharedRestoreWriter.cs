@@ -73,13 +73,13 @@ internal sealed class SharedRestoreWriter(
     // The grid's later changes go behind the backup's own: its history may have dropped the policy that the shares are bound to.
     private static KeyEvidence Newest(SharedBackup backup, KeyEvidence? known)
     {
-        if (backup.Evidence is not { } own)
+        if (backup.Evidence is null)
             return known
                 ?? throw CommandEndedException.Usage(
                     $"{backup.Shares[0].Path} has no creation record, and the grid doesn't know its key",
                     "take a newer backup, or get the key out with 'vaultgrid key recover' and import it"
                 );
 
-        return own.WithLater(known?.Changes ?? []);
+        return LaterPolicies.Read(backup).WithLater(known?.Changes ?? []);
     }
 }

@@ -27,6 +27,7 @@ internal sealed class PinsUpdateCommand()
             await PinSharedKeysAsync(run, verifier);
 
         PinsCommands.CheckSaved(pins);
+        await Backups.RecoveryUpkeep.FollowAsync(run, key: null);
         return PinsText.Report(pins.Current);
     }
 

@@ -12,13 +12,13 @@ namespace VaultGrid.Cli.Requests;
 /// <summary>
 /// Options of every command that writes a request. What they don't say is asked of the grid; with all of them no grid is needed.
 /// </summary>
-internal sealed class RequestOptions : OptionGroup
+internal sealed class RequestOptions(string? usualPurpose = null) : OptionGroup
 {
     private static readonly TimeSpan DefaultLife = TimeSpan.FromHours(24);
 
     public Option<string> Out { get; } = Inputs.Required("--out FILE", "Where the request goes; a document that it names goes beside it");
 
-    public Option<string> Purpose { get; } = Inputs.Required("--purpose TEXT", "What it is for, in your words");
+    public Option<string> Purpose { get; } = Inputs.Required("--purpose TEXT", "What it is for, in your words").With(required: usualPurpose is null);
 
     public Option<TimeSpan?> Expires { get; } =
         Inputs.Span("--expires", "How long it may be used, at most 7d [default: 24h, and as long as rules have a signature wait]");
@@ -39,7 +39,7 @@ internal sealed class RequestOptions : OptionGroup
             run.Screen.Progress(
                 $"note: the key's rules have some signatures wait {RuleSpan.Name(delay)} after their approval, and this request expires before: give a longer --expires"
             );
-        var purpose = PlainText.Tidy(run.Get(Purpose));
+        var purpose = PlainText.Tidy(usualPurpose is null || run.IsGiven(Purpose) ? run.Get(Purpose) : usualPurpose);
         var fault = purpose.Length > Request.PurposeLimit ? $"it has {purpose.Length}" : PlainText.FirstUnseen(purpose);
         if (fault is not null)
             throw CommandEndedException.Usage($"--purpose is one line of at most {Request.PurposeLimit} plain characters; {fault}");

@@ -86,6 +86,8 @@ internal static class RequestResult
     )
     {
         var (status, signed, isAtAnySite) = answer;
+        if (isExecuted && request.Request is ChangePolicyRequest change)
+            await Backups.RecoveryUpkeep.FollowAsync(run, change.Key);
         if (
             !(isExecuted || status.State == "done")
             || !GridVerifier.CanConfirm(request.Request)

@@ -20,7 +20,7 @@ internal sealed record RequestView(ReadingContext Context)
     public static async Task<ReadingContext> AskAsync(Invocation run, Request request, RequestStatus status)
     {
         // An administrator's certificate can ask for nothing more than what came with the request.
-        if (status.InForce is { } inForce)
+        if (status.InForce is { } inForce && run.Identity.Certificate.Role == Model.Certificates.CertificateRole.Admin)
             return new ReadingContext
             {
                 InForce = inForce,

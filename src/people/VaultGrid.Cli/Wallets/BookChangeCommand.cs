@@ -48,11 +48,13 @@ internal sealed class BookChangeCommand : LeafCommand
                 "add another first, or change the rules with 'vaultgrid key policy'"
             );
 
-        var next = PolicyInputs.Checked(Ruled(run, inForce, addresses) with { Number = inForce.Number + 1, Predecessor = inForce.Hash() });
+        var next = Ruled(run, inForce, addresses).Following(inForce, keepsRequests: false).OrEnd();
         NewRules.Check(run, next, file: null);
         run.Screen.Progress(
             "note: payments of this key that still wait for approvals when the policy changes are dropped, and can be ordered again"
         );
+        if (inForce.Rules is not null)
+            run.Screen.Progress("note: 'vaultgrid key payee' keeps them");
         return await _request.WriteChangeAsync(run, account.Clusters[0], new KeyTerms(key.Key, inForce, key.Clusters), next);
     }
 
@@ -64,10 +66,7 @@ internal sealed class BookChangeCommand : LeafCommand
                 run.Screen.Progress($"note: no rule of the key names the list '{Book}', so enclaves don't enforce it; '{FirstRule}' would");
             return inForce with
             {
-                Rules = PolicyRules
-                    .CreateWithPrices(rules.Rules, rules.Tokens, addresses, rules.Groups, rules.Descriptors, rules.Prices)
-                    .Then(all => all.WithDepositScreener(rules.DepositScreener))
-                    .OrEnd(),
+                Rules = rules.With(addresses, rules.Prices).OrEnd(),
             };
         }
 

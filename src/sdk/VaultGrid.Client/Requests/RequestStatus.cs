@@ -94,6 +94,7 @@ public sealed record RequestStatus
     /// The documents in force that it names, such as its policy, where an administrator asks with their own certificate. Each counts only
     /// if the request has its hash.
     /// </summary>
+    /// <remarks>Whoever sees the key gets the policy of an open signing request here, once that is replaced.</remarks>
     public IReadOnlyList<ReadOnlyMemory<byte>>? InForce { get; init; }
 
     /// <summary>

@@ -10,6 +10,8 @@ internal static class ContextQueries
         var found = new List<ReadOnlyMemory<byte>>();
         if (KeyOf(request) is { } key && await KeyPolicyAsync(grid, request, key, cancellationToken).ConfigureAwait(false) is { } policy)
             found.Add(policy);
+        if (found is [var newest] && KeyPolicy.Parse(newest.Span).Is(out var later, out _) && later.Keeps(request))
+            found.AddRange(await FormerAsync(grid, request, cancellationToken).ConfigureAwait(false));
         if (await CreationRecordAsync(grid, request, cancellationToken).ConfigureAwait(false) is { } record)
             found.Add(record);
         if (request is SignRequest || found.Exists(utf8 => Hash256.Of("policy", utf8.Span) == request.Policy))
@@ -34,6 +36,14 @@ internal static class ContextQueries
         )
             found.Add(document);
         return found;
+    }
+
+    /// <summary>What comes with an open request whose policy is replaced.</summary>
+    public static async Task<IEnumerable<ReadOnlyMemory<byte>>> FormerAsync(IVaultGrid grid, Request request, CancellationToken cancellationToken)
+    {
+        var told = await grid.GetRequestAsync(request.Id, cancellationToken).ConfigureAwait(false);
+        var sent = told.Is(out var status, out _) ? status.InForce : null;
+        return (sent ?? []).Where(utf8 => Hash256.Of("policy", utf8.Span) == request.Policy);
     }
 
     /// <summary>The wallet's account for a request, if it is the one that the request has sign.</summary>

@@ -6,7 +6,7 @@ namespace VaultGrid.Client;
 /// <summary>
 /// Pays from one account without people, where the rules of its key have a permit for the caller (docs/policies.md). The wallet builds each
 /// transaction; it is compared with the order here, signed by the caller's own call, and handed back. Thread-safe; it knows the tokens and
-/// rules that the policy had when it was opened.
+/// screeners that the policy had when it was opened, and needn't be opened again for new payees or prices.
 /// </summary>
 public sealed class OwnCallPayer
 {
@@ -93,13 +93,17 @@ public sealed class OwnCallPayer
             || !PaymentCheck.Check(_account, payment, order, Tokens).Is(out var asked, out refusal)
         )
             return refusal;
-        if (_policy.Rules is not { } rules)
+
+        // Payees and prices change while a payer lives. A preview grants nothing, so the grid's word will do.
+        if (!(await AccountPolicy.FindAsync(_grid, _account, cancellationToken).ConfigureAwait(false)).Is(out var today, out refusal))
+            return refusal;
+        if (today.Policy.Rules is not { } rules)
             return payment;
 
         var reading = SigningReader.Read(asked.Subject, asked.Path, payment.Unsigned!.Value.Span, Tokens).Value.SeenBy(_account.Address);
         var claim = new RuleClaim { Caller = _identity.Certificate.Identity.Name, Now = _time.GetUtcNow() };
         return
-            rules.Judge(reading, _account.Address, _policy.Quorum) is Judgement.Permitted permitted
+            rules.Judge(reading, _account.Address, today.Policy.Quorum) is Judgement.Permitted permitted
             && permitted.Settlement.Decide(claim, use => use.Amount <= use.Limit.Most) is RuleVerdict.Admitted or RuleVerdict.Unscreened
             ? payment
             : new Refusal(RefusalCode.PolicyRules, $"no permit of '{_account.KeyId}' lets '{claim.Caller}' sign this by its own call");

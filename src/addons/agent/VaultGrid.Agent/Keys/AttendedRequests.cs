@@ -84,7 +84,7 @@ public sealed class AttendedRequests
     /// <returns>Null if a new request is needed.</returns>
     /// <remarks>
     /// No refusal of the grid ends a request. Otherwise a hostile relay could keep a signed payment, and have it filed again under the
-    /// next nonce. A request ends by this clock, or with its policy, which the handle has verified.
+    /// next nonce. A request ends by this clock, or by a policy that doesn't keep it, which the handle has verified.
     /// </remarks>
     private async Task<Outcome<SignResult>?> ResumeAsync(AgentKey key, Hash256 call, CancellationToken cancellationToken)
     {
@@ -98,7 +98,7 @@ public sealed class AttendedRequests
             return outcome;
         }
 
-        if (filed.Policy >= key.Description.Policy?.Number || refusal?.Code.IsRetriable() == true)
+        if (filed.Policy >= key.Description.Policy?.OldestKept() || refusal?.Code.IsRetriable() == true)
             return outcome;
         _store.Remove(call);
         _log($"dropped request {filed.Parsed?.Id} for {key.Name}: the key has a new policy");

@@ -1,4 +1,5 @@
 using VaultGrid.Enclave.Contracts;
+using VaultGrid.Grains.Keys;
 
 namespace VaultGrid.Grains.SharedKeys;
 
@@ -142,6 +143,8 @@ internal sealed partial class SharedKeyGrain
         if (await ToldEvidence.AskAsync(desk, GrainFactory, agreed, _evidenceTurn++, cancellationToken) is not { } told)
             return;
 
+        if (first.Policy != key.Policy.Hash())
+            await GrainFactory.KeepFormerPolicyAsync(key.PolicyDocument);
         await kept.WriteAsync(state => state.WithEvidence(told.Evidence, first.PolicyNumber), cancellationToken);
         _hasOwnEvidence = desk.Sites.IsLocal(told.Node);
     }

@@ -40,7 +40,7 @@ internal sealed record GapPermit(ReadOnlyMemory<byte> Bytes, SignRequest Request
 
     /// <summary>True where enclaves would still go by it.</summary>
     public bool Holds(PaymentTerms terms, DateTimeOffset now) =>
-        now < Gaps.Until && (CallDocument.Is(Bytes.Span) || Request.Policy == terms.Key?.PolicyHash);
+        now < Gaps.Until && (CallDocument.Is(Bytes.Span) || terms.Key?.Policy.Governs(Request) is true);
 
     /// <summary>A filler under these approvals; null where they don't cover its fee, or count no more.</summary>
     public PaymentVersion? Cover(PaymentVersion filler, PaymentTerms terms, DateTimeOffset now)

@@ -9,6 +9,7 @@ namespace VaultGrid.Grains.Wallets;
 /// </summary>
 internal static class PaymentDecisions
 {
+    public const string NewPolicy = "the key has a new policy";
     public const string WaitsForCaller = "waits for the caller's signature";
     public const string WaitsForApprovals = "waits for approvals";
 
@@ -148,19 +149,19 @@ internal static class PaymentDecisions
     /// <summary>
     /// The key has a new policy, so a transaction will not be signed. Its id is free again where nothing can have been signed.
     /// </summary>
-    public static Payment Superseded(this Payment payment, PaymentVersion version) =>
+    public static Payment Superseded(this Payment payment, PaymentVersion version, string why = NewPolicy) =>
         payment.Versions switch
         {
             [{ MayBeSigned: false }] when payment.State != PaymentState.Unknown => payment.Without(
                 version,
-                "the key has a new policy; order it anew, under the same id",
+                $"{why}; order it anew, under the same id",
                 freesId: true
             ),
             [_] => payment.Without(
                 version,
-                "the key has a new policy, and an enclave may have signed it before; check the chain, then take a new id"
+                $"{why}, and an enclave may have signed it before; check the chain, then take a new id"
             ),
-            _ => payment.Without(version, "the key has a new policy"),
+            _ => payment.Without(version, why),
         };
 
     /// <summary>The nodes have answered to a transaction, or have not.</summary>

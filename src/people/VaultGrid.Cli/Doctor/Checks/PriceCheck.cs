@@ -17,7 +17,7 @@ internal static class PriceCheck
             ? Finding.Warning(
                 subject,
                 $"prices older than {OldAfterDays} days ({string.Join(", ", old)})",
-                "renew the 'price' lines of its rules with 'vaultgrid key policy --rules FILE'"
+                "renew them with 'vaultgrid key price'"
             )
             : Finding.Ok(subject, $"prices of the last {OldAfterDays} days");
 }

@@ -144,7 +144,7 @@ internal sealed class Founding(Turn turn, GridDescription grid, IReadOnlyList<Ke
         foreach (var backup in backups.Shared)
             shown.Field(
                 "restores",
-                $"{backup.Policy!.KeyId} with policy {backup.Policy.Number}, on {FolderKeys.HoldersOf(backup, grid.Nodes)}"
+                $"{backup.Policy!.KeyId} with policy {backup.ReadNewestPolicy().Number}, on {FolderKeys.HoldersOf(backup, grid.Nodes)}"
             );
         var served = backups
             .OfClusters.Select(backup => backup.Node.Cluster)

@@ -18,27 +18,31 @@ internal static class RebuildCheck
                 );
         }
 
-        var own = SharedBackup.In(turn.Home[OwnDirectory.Kit]);
+        var own = RecoveryUpkeep.In(turn.Home[OwnDirectory.Kit]).ToList();
         foreach (var backup in backups.Shared)
         {
-            var (key, policy) = (backup.Version.Key, backup.Policy!);
+            var (key, policy) = (backup.Version.Key, backup.ReadNewestPolicy());
             var known = (await turn.Run.Grid.SharedKeys.GetAsync(key, turn.Run.Cancellation)).Is(out var status, out _) ? status : null;
             if (known is not null)
                 CheckIsLost(known, backup);
 
             // A database that has survived may know a later policy than the backup's, which the restore then carries.
-            if (known is not null && known.Policy != policy.Hash())
+            if (known is not null && KeyPolicy.Parse(known.PolicyDocument.Span).OrEnd("the key's policy").Number > policy.Number)
                 continue;
-            if (own.FirstOrDefault(kept => kept.Version.Key == key && kept.Policy?.Number > policy.Number) is { } newer)
+            if (own.FirstOrDefault(kept => kept.Version.Key == key && kept.ReadNewestPolicy().Number > policy.Number) is { } newer)
                 throw new CommandEndedException(
                     ExitCode.Refused,
                     RefusalCode.PolicySuperseded.Name(),
-                    $"the folder's backup of '{policy.KeyId}' has policy {policy.Number}, and your own has number {newer.Policy!.Number}",
-                    $"copy {string.Join(", ", newer.Shares.Select(share => share.Path))} into the folder"
+                    $"the folder's backup of '{policy.KeyId}' has policy {policy.Number}, "
+                        + $"and your own has number {newer.ReadNewestPolicy().Number}",
+                    $"copy {string.Join(", ", FilesOf(newer))} into the folder"
                 );
             RestorePins.Check(turn.Run, key, policy);
         }
     }
+
+    private static IEnumerable<string> FilesOf(SharedBackup backup) =>
+        backup.Shares.Select(share => share.Path).Append(LaterPolicies.PathOf(backup)).Where(File.Exists);
 
     // Holders that have survived would give their shares up, and the key's totals would begin anew.
     private static void CheckIsLost(Client.SharedKeyStatus key, SharedBackup backup)

@@ -14,7 +14,7 @@ internal static class OperationRules
         Narrowed(GridOperations.GetGrid, (access, grid) => access.Seen(grid)),
         Narrowed(ClusterOperations.GetCluster, (access, cluster) => access.Seen(cluster)),
         Narrowed(NodeOperations.GetNode, (access, node) => access.Seen(node)),
-        Checked(RequestOperations.GetRequest, (call, request) => call.Access.SeeAsync(request, call.Cancellation)),
+        Rule(RequestOperations.GetRequest, RequestRules.GetAsync),
         Checked(SessionOperations.GetSession, (call, session) => call.Access.SeeAsync(session, call.Cancellation)),
         Checked(SharedKeyOperations.GetCeremony, (call, ceremony) => call.Access.SeeAsync(ceremony, call.Cancellation)),
         Checked(WalletOperations.FindPayment, (call, payment) => AccountCheck.RefusalAsync(call, Right.See, payment.Account)),

@@ -5,6 +5,21 @@ internal static class RequestRules
 {
     private const int HistoryReads = 12;
 
+    public static async Task<Outcome<RequestStatus>> GetAsync(GuardedCall call, RequestId id)
+    {
+        if (!(await call.Grid.GetRequestAsync(id, call.Cancellation).ConfigureAwait(false)).Is(out var status, out var refusal))
+            return refusal;
+        if (await call.Access.SeeAsync(status, call.Cancellation).ConfigureAwait(false) is { } denied)
+            return denied;
+
+        if (status.InForce is null)
+            return status;
+
+        // Having filed a request is enough to see it, but not its key's policy.
+        var unseen = await call.Access.SeeAsync(status with { Caller = "" }, call.Cancellation).ConfigureAwait(false);
+        return unseen is null ? status : status with { InForce = null };
+    }
+
     public static async Task<Outcome<Page<RequestStatus>>> ListAsync(GuardedCall call, RequestQuery query)
     {
         if (call.Access.SeesAll)

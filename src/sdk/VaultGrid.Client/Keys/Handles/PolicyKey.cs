@@ -192,5 +192,5 @@ internal abstract class PolicyKey(GridCaller caller, PolicyKeyState opened) : Ke
 
     // Polling must not cost an enclave's check, or a signing session, each time.
     private bool LacksApprovals(SignRequest request, int approvals) =>
-        approvals == 0 || (State.Policy is { Rules: null } policy && approvals < policy.Quorum && policy.Hash() == request.Policy);
+        approvals == 0 || (State.Policy is { Rules: null } policy && approvals < policy.Quorum && policy.Governs(request));
 }

@@ -91,7 +91,7 @@ public sealed partial class OrderVerifier
         Outcome<VerifiedOrder<T>> Lacking(Refusal cause) => asked.Waits ? NotCompared(asked.What, cause) : new VerifiedOrder<T>(status);
     }
 
-    // The policy needs no enclave's word: a request that names another than the one in force is never signed.
+    // The policy needs no enclave's word: the request names it, and is never signed once a name in it has changed its meaning.
     private async Task<Outcome<AccountPolicy>> PayerAsync(string name, SignRequest request, CancellationToken cancellationToken)
     {
         if (_payers.TryGetValue(name, out var known) && known.Hash == request.Policy)
@@ -103,9 +103,12 @@ public sealed partial class OrderVerifier
             return refusal;
         var hash = payer.Policy.Hash();
         _payers[name] = (hash, payer);
-        return hash != request.Policy && request.Key == account.Key
-            ? new Refusal(RefusalCode.GridUnavailable, "its request names another policy than the key has")
-            : payer;
+        if (hash == request.Policy || request.Key != account.Key)
+            return payer;
+        var former = payer.Policy.Keeps(request) ? await ContextQueries.FormerAsync(_grid, request, cancellationToken).ConfigureAwait(false) : [];
+        return new ReadingContext { InForce = [.. former] }.PolicyOf(request) is { } named
+            ? new AccountPolicy(payer.Account, named)
+            : new Refusal(RefusalCode.GridUnavailable, "its request names another policy than the key has");
     }
 
     // No enclave knows a user's own key, whose signer sees the transaction: pins count only where they have the account.

@@ -244,9 +244,11 @@ export class Orders {
         const known = this.checks.get(name);
         if (known?.account.key.policy.hash === request.policy) return known;
         const account = await this.accounts.state(name, await this.accountOf(name));
-        if (account.key.hash === request.key && account.key.policy.hash !== request.policy)
+        const policy = await policyOf(this.rest, account.key);
+        const isGoverned = account.key.policy.hash === request.policy || policy.keeps?.includes(request.policy);
+        if (account.key.hash === request.key && !isGoverned)
             throw new VaultGridError('grid.unavailable', 'it names another policy than the key has');
-        const check = new RequestCheck(account, await policyOf(this.rest, account.key));
+        const check = new RequestCheck(account, policy);
         this.checks.set(name, check);
         return check;
     }

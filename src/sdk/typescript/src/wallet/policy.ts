@@ -13,6 +13,8 @@ export interface Policy {
     tokenNames?: string[];
     /** `LIST ADDRESS` */
     addresses?: string[];
+    /** The hashes of the earlier policies whose signing requests stay open. */
+    keeps?: string[];
 }
 
 /** The policy that a member has stated for a key. */

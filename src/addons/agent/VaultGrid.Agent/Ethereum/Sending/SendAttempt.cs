@@ -99,7 +99,7 @@ internal sealed class SendAttempt(
         }
 
         if (notSigned is not null)
-            return record.Filed.Policy == Key.Description.Policy?.Hash() ? notSigned : await SignAnewAsync(record);
+            return Key.Description.Policy?.Governs(record.Filed) is true ? notSigned : await SignAnewAsync(record);
 
         // What people approved and what the wallet has reserved is frozen. Anything else may have failed for its gas or fees.
         var isFrozen = !record.Request.IsEmpty || record.Wallet is not null;
