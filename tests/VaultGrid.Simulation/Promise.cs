@@ -22,6 +22,9 @@ internal enum Promise
 
     /// <summary>No payment changes its phase in a way that <see cref="Grains.Wallets.PaymentMoves"/> doesn't list.</summary>
     MovesAreListed,
+
+    /// <summary>A change that keeps requests ends no payment that it permits, and asks for no approval again.</summary>
+    RoutineEndsNothing,
     TotalHolds,
     ListedPayeeUnpaid,
     DepositCreditedOnce,

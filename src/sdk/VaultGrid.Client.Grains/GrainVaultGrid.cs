@@ -187,8 +187,12 @@ public sealed partial class GrainVaultGrid : IVaultGrid
     /// <inheritdoc/>
     public async Task<Outcome<RequestStatus>> GetRequestAsync(RequestId request, CancellationToken cancellationToken)
     {
-        var found = await GrainDoor.AskAsync(() => Grid.GetRequestAsync(request, cancellationToken), Mapping.ToStatus).ConfigureAwait(false);
-        return found.Is(out var status, out _) ? await FormerPolicy.AddAsync(_grains, status, cancellationToken).ConfigureAwait(false) : found;
+        var found = await GrainDoor
+            .AskAsync(() => Grid.GetRequestAsync(request, cancellationToken), Mapping.ToStatus)
+            .ConfigureAwait(false);
+        return found.Is(out var status, out _)
+            ? await FormerPolicy.AddAsync(_grains, status, cancellationToken).ConfigureAwait(false)
+            : found;
     }
 
     /// <inheritdoc/>

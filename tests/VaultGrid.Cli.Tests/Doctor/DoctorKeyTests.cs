@@ -76,8 +76,7 @@ public sealed class DoctorKeyTests(DoctorGrid grid) : DoctorTest(grid)
         await User.EnactAsync($"vaultgrid key create priced --cluster 2 --quorum 2 {Three} --rules priced.txt");
         await User.FindsAsync("prices", "warning key 2/priced: prices older than 30 days (ETH)");
 
-        await User.RunAsync($"{Rules} \"price ETH 2000 USD $(date -u +%F)\" > priced.txt");
-        await User.EnactAsync("vaultgrid key policy 2/priced --rules priced.txt");
+        await User.EnactAsync("vaultgrid key price 2/priced ETH 2000");
 
         await User.FindsAsync("prices", "ok key 2/priced:");
     }

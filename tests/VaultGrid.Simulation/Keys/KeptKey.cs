@@ -50,6 +50,18 @@ internal abstract class KeptKey(Estate estate, KeyPolicy first)
         estate.Judge.Order.Enacted(next);
     }
 
+    /// <summary>A change that keeps requests. Only its public record goes into the safe, where the custody allows that.</summary>
+    public async Task ChangeRoutinelyAsync(Site site, Func<KeyPolicy, Outcome<KeyPolicy>> change)
+    {
+        var (policy, holders) = await DescribeAsync(site);
+        if (!change(policy).Is(out var next, out var refusal))
+            throw new SetbackException(refusal.Detail);
+        estate.Judge.Order.Executing(next);
+        await Admins.EnactAsync(site, Administrators.For(Admins.Papers.ChangePolicy(Key, policy, next), holders), next.ToUtf8());
+        await UpdateBackupAsync(site);
+        estate.Judge.Order.Enacted(next);
+    }
+
     /// <summary>Administrators approve a smaller quorum, think better of it, and reject it.</summary>
     public async Task RejectPolicyAsync(Site site)
     {
@@ -60,6 +72,8 @@ internal abstract class KeptKey(Estate estate, KeyPolicy first)
             await site.Grid.RejectAsync(request.Id, new(no.Certificate, no.Signature, Rejections.Reason), default).OrSetback();
         Rejected = approved;
     }
+
+    protected virtual Task UpdateBackupAsync(Site site) => BackUpAsync();
 
     protected abstract Task<(KeyPolicy Policy, IReadOnlyList<NodeId> Holders)> DescribeAsync(Site site);
 

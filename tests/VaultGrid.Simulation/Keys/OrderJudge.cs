@@ -9,8 +9,14 @@ internal sealed class OrderJudge(World world)
     private readonly Dictionary<NodeId, VaultKey?> _keys = [];
     private ulong _lastEnacted;
 
+    public bool HasEndedRequests { get; private set; }
+
     /// <summary>A change may take effect from now on, whatever its caller is told.</summary>
-    public void Executing(KeyPolicy next) => _executed.Add(next.Hash());
+    public void Executing(KeyPolicy next)
+    {
+        _executed.Add(next.Hash());
+        HasEndedRequests |= next.OldestKept() == next.Number;
+    }
 
     /// <summary>A change is done and backed up, so no loss excuses an older policy.</summary>
     public void Enacted(KeyPolicy policy) => _lastEnacted = Math.Max(_lastEnacted, policy.Number);

@@ -7,6 +7,9 @@ internal sealed record SharedBackup(KeyVersion Version, KeyEvidence Evidence, IR
 {
     public IReadOnlyList<NodeId> Holders => [.. Version.Holders.Select(holder => holder.Node)];
 
+    /// <summary>As <c>key backup update</c> writes them.</summary>
+    public IReadOnlyList<ApprovedRecord> Later { get; init; } = [];
+
     public static async Task<SharedBackup> TakeAsync(Estate estate, Hash256 key)
     {
         var (told, files) = (await ToldKey.AskAsync(estate.Home, key), new List<SignedStatement>());
@@ -29,7 +32,7 @@ internal sealed record SharedBackup(KeyVersion Version, KeyEvidence Evidence, IR
         var (admins, dealers, shares) = (estate.Admins, DealersAmong(estate, holders), new List<DealtBackup>());
         foreach (var (file, node) in dealers)
             shares.Add(new DealtBackup(file, await estate.SessionKeyAsync(node), []));
-        var document = new SharedRestoreDocument(Evidence.WithLater(known?.Evidence.Changes ?? []), shares);
+        var document = new SharedRestoreDocument(Evidence.WithLater(Later).WithLater(known?.Evidence.Changes ?? []), shares);
         var request = admins.Across(
             new RestoreSharedKeyRequest
             {

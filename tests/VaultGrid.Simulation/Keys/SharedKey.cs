@@ -98,6 +98,12 @@ internal sealed class SharedKey(Estate estate, KeyPolicy first, KeyKind kind, in
             throw new SetbackException($"node {bound.Node} is still bound by a ceremony");
     }
 
+    protected override async Task UpdateBackupAsync(Site site)
+    {
+        var told = await ToldKey.AskAsync(site, Key);
+        _backup = _backup! with { Later = told.Evidence.Changes };
+    }
+
     protected override async Task<(KeyPolicy Policy, IReadOnlyList<NodeId> Holders)> DescribeAsync(Site site)
     {
         var told = await ToldKey.AskAsync(site, Key);

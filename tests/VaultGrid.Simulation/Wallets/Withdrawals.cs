@@ -132,6 +132,9 @@ internal sealed class Withdrawals(Desk desk)
             throw new SetbackException($"{payment.State} {payment.Detail}".TrimEnd());
         }
 
+        if (!desk.Estate.Judge.Order.HasEndedRequests && payment.Detail?.Contains("new policy", StringComparison.Ordinal) is true)
+            World.Break(Promise.RoutineEndsNothing, $"{one.Id}: {payment.Detail}");
+
         // A new policy or a rejected batch frees an id, and asks for the order again.
         if (payment.IdIsFree is true && ++one.TimesFreed < 3)
         {

@@ -39,9 +39,7 @@ public sealed record ListedPayee(string Address, string? Name, IReadOnlyList<str
     }
 
     /// <summary>True where a rule names a list.</summary>
-    public static bool IsNamedByRule(PolicyRules? rules, string list) =>
-        rules is not null
-        && rules.Rules.Any(rule => rule.Names(list));
+    public static bool IsNamedByRule(PolicyRules? rules, string list) => rules is not null && rules.Rules.Any(rule => rule.Names(list));
 
     /// <summary>Such as <c>supplier (0x8617…070D)</c>, with the whole address.</summary>
     public override string ToString() => Name is null ? Address : $"{Name} ({Address})";

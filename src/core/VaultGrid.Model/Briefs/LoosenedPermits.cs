@@ -55,7 +55,10 @@ internal static class LoosenedPermits
         {
             if (after.Find(was.IsLike) is not { } now)
                 yield return $"'{was}' is dropped";
-            else if (!was.Amount.TryCount(rules.DecimalsOf(now.Amount.Symbol)!.Value, out var most) || rules.Lookups.Count(now.Amount) > most)
+            else if (
+                !was.Amount.TryCount(rules.DecimalsOf(now.Amount.Symbol)!.Value, out var most)
+                || rules.Lookups.Count(now.Amount) > most
+            )
                 yield return $"'{was}' rises to {now.Amount}";
         }
 

@@ -40,7 +40,13 @@ public static class Loosenings
             (null, null) => [],
             (_, null) => [Of("rules", "no limit, screening or address book is left")],
             (null, _) => after.Rules.Where(rule => !rule.Callers.IsEmpty || !rule.Approvals.IsEmpty).Select(LoosenedPermits.New),
-            _ => [.. LoosenedPermits.Between(before, after), .. OfGuards(before, after), .. OfPrices(before, after), .. OfLists(before, after)],
+            _ =>
+            [
+                .. LoosenedPermits.Between(before, after),
+                .. OfGuards(before, after),
+                .. OfPrices(before, after),
+                .. OfLists(before, after),
+            ],
         };
 
     private static IEnumerable<Difference> OfGuards(PolicyRules before, PolicyRules after)

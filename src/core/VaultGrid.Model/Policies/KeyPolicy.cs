@@ -266,7 +266,12 @@ public sealed record KeyPolicy
     public Outcome<Done> CheckFollows(KeyPolicy predecessor)
     {
         ArgumentNullException.ThrowIfNull(predecessor);
-        if (KeyId != predecessor.KeyId || Number != predecessor.Number + 1 || Predecessor != predecessor.Hash() || !KeptRequests.Follow(predecessor, this))
+        if (
+            KeyId != predecessor.KeyId
+            || Number != predecessor.Number + 1
+            || Predecessor != predecessor.Hash()
+            || !KeptRequests.Follow(predecessor, this)
+        )
             return new Refusal(
                 RefusalCode.StateConflict,
                 $"policy {Number} of '{KeyId}' does not follow policy {predecessor.Number} of '{predecessor.KeyId}'"

@@ -75,7 +75,11 @@ internal sealed class SafetySurvey(IGrainFactory grains, SharedKeyDesk desk, Dea
         if (shares is null || own == 0)
             return null;
         var records = await RecordsAsync(entry.Key, cancellationToken);
-        var earlier = await OfSameQuorumAsync(grain, records.Bound.Select(backup => backup.Policy).Except([shares.Policy]), cancellationToken);
+        var earlier = await OfSameQuorumAsync(
+            grain,
+            records.Bound.Select(backup => backup.Policy).Except([shares.Policy]),
+            cancellationToken
+        );
         var verdict = Verdict(
             new(entry.Key, entry.KeyId, KeyCustody.Shared.Name(), [.. shares.Holders.Select(holder => holder.Node.Cluster).Distinct()]),
             HolderMargin.OfShares([.. shares.Holders.Select(_judge.OfShare)], shares.Faulty),

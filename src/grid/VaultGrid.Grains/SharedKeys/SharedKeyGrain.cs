@@ -85,7 +85,11 @@ internal sealed partial class SharedKeyGrain(
         cancellationToken.ThrowIfCancellationRequested();
 
         // After the loss of the database: most backups are of the first day.
-        if (kept.State.Evidence.IsEmpty && EnclaveDocuments.Evidence(command.Evidence.Span).Is(out var told, out _) && told.Changes.Count > 0)
+        if (
+            kept.State.Evidence.IsEmpty
+            && EnclaveDocuments.Evidence(command.Evidence.Span).Is(out var told, out _)
+            && told.Changes.Count > 0
+        )
             await GrainFactory.KeepFormerPolicyAsync(told.FirstPolicy);
 
         // Listed each time: where one of the two failed before, this repetition makes it good.

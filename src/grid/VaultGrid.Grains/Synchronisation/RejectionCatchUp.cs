@@ -13,7 +13,11 @@ internal sealed class RejectionCatchUp(IGrainFactory grains, IRequestHistory his
         var needed = new List<RejectedRequest>();
         foreach (var one in rejected.Requests)
         {
-            if (node.Admins == one.Policy || node.Keys.Any(key => key.Policy == one.Policy) || await IsKeptAsync(one, node, cancellationToken))
+            if (
+                node.Admins == one.Policy
+                || node.Keys.Any(key => key.Policy == one.Policy)
+                || await IsKeptAsync(one, node, cancellationToken)
+            )
                 needed.Add(one);
         }
 

@@ -86,9 +86,7 @@ internal sealed partial class PaymentSigning(
         var id = version.RequestId!.Value;
         using var held = await _locks.TakeAsync(id, cancellationToken);
         await MarkLostAnswerAsync(payment, version, cancellationToken);
-        var withdrawn = await requests
-            .GrainOf(id)
-            .WithdrawAsync(SubmissionOf(payment, version), why, cancellationToken);
+        var withdrawn = await requests.GrainOf(id).WithdrawAsync(SubmissionOf(payment, version), why, cancellationToken);
         if (withdrawn.Refusal?.ToRefusal().Code.IsRetriable() is true)
             return;
         if (withdrawn.Value is { } ended && EndedByItself(ended))

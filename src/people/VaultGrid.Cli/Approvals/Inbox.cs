@@ -69,9 +69,10 @@ internal static class Inbox
         {
             var (file, status) = await PendingRequest.FetchAsync(run, id);
             var request = file.Request.Request;
-            var context = status!.InForce is { } inForce && run.Identity.Certificate.Role == CertificateRole.Admin
-                ? new ReadingContext { InForce = inForce }
-                : await ReadingContext.AskAsync(run.Grid, request, run.Cancellation);
+            var context =
+                status!.InForce is { } inForce && run.Identity.Certificate.Role == CertificateRole.Admin
+                    ? new ReadingContext { InForce = inForce }
+                    : await ReadingContext.AskAsync(run.Grid, request, run.Cancellation);
             var policy = context.JudgeOf(request);
             var headline = RequestBrief.Of(request, file.Document, context, lines: []).Headline;
             var json = RequestText.Json(file, run.Now, new RequestView(context));

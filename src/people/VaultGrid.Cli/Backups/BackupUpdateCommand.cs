@@ -4,7 +4,11 @@ using System.Text.Json.Nodes;
 namespace VaultGrid.Cli.Backups;
 
 internal sealed class BackupUpdateCommand()
-    : LeafCommand("update", "Put shared keys' newest policies beside their backups; nothing is opened", "vaultgrid key backup update recovery")
+    : LeafCommand(
+        "update",
+        "Put shared keys' newest policies beside their backups; nothing is opened",
+        "vaultgrid key backup update recovery"
+    )
 {
     private readonly Argument<string> _directory = Inputs.Argument("DIR", "The directory with the backups' files");
 

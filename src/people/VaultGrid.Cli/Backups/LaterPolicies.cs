@@ -24,7 +24,8 @@ internal static class LaterPolicies
             .Distinct()
             .Where(File.Exists)
             .Select(path => Read(path, backup.Evidence!))
-            .MaxBy(NumberOf) ?? backup.Evidence!;
+            .MaxBy(NumberOf)
+        ?? backup.Evidence!;
 
     /// <summary>Writes the changes down. False where the backup, or the file, has their last policy already.</summary>
     public static bool Write(SharedBackup backup, KeyEvidence told)
@@ -60,7 +61,9 @@ internal static class LaterPolicies
         var certificates = new CertificateCache();
         var told = backedUp with { Changes = changes };
         var all = backedUp.WithLater(changes);
-        return told.Fits(told.Key, told.PolicyHash, certificates) && PolicyLine.LeadsOn(all, backedUp.PolicyHash, certificates) ? all : null;
+        return told.Fits(told.Key, told.PolicyHash, certificates) && PolicyLine.LeadsOn(all, backedUp.PolicyHash, certificates)
+            ? all
+            : null;
     }
 
     private static ulong NumberOf(KeyEvidence evidence) => KeyPolicy.Parse(evidence.Policy.Span).OrEnd("the key's policy").Number;

@@ -25,12 +25,16 @@ internal static class RecoveryUpkeep
             foreach (var backup in AtHand(run).Where(backup => (key ?? backup.Version.Key) == backup.Version.Key))
             {
                 if (await UpdateAsync(run, backup))
-                    run.Screen.Progress($"note: {LaterPolicies.PathOf(backup)} has the new policy: add it to the other copies of the backup");
+                    run.Screen.Progress(
+                        $"note: {LaterPolicies.PathOf(backup)} has the new policy: add it to the other copies of the backup"
+                    );
             }
         }
         catch (Exception failed) when (failed is CommandEndedException or IOException or UnauthorizedAccessException)
         {
-            run.Screen.Progress($"warning: '{OwnDirectory.Kit}' may lack a new policy, so run 'vaultgrid key backup update': {failed.Message}");
+            run.Screen.Progress(
+                $"warning: '{OwnDirectory.Kit}' may lack a new policy, so run 'vaultgrid key backup update': {failed.Message}"
+            );
         }
     }
 

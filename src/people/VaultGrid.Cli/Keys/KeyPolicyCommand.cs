@@ -10,7 +10,10 @@ internal sealed class KeyPolicyCommand : ExistingKeyVerb
     private readonly Option<bool> _noRules = Inputs.Flag("--no-rules", "The key signs whatever its quorum approves");
     private readonly Option<bool> _nobody = Inputs.Flag("--permit-nobody", "No client may use the key without approvals from now on");
     private readonly Option<bool> _never = Inputs.Flag("--refresh-never", "Shares are refreshed only when administrators approve it");
-    private readonly Option<bool> _keeps = Inputs.Flag("--keep-requests", "Open signing requests stay open, and the new policy judges them");
+    private readonly Option<bool> _keeps = Inputs.Flag(
+        "--keep-requests",
+        "Open signing requests stay open, and the new policy judges them"
+    );
     private readonly KeyInForce _inForce = new();
     private readonly RequestOptions _request = new();
 

@@ -18,7 +18,8 @@ internal sealed class RequestOptions(string? usualPurpose = null) : OptionGroup
 
     public Option<string> Out { get; } = Inputs.Required("--out FILE", "Where the request goes; a document that it names goes beside it");
 
-    public Option<string> Purpose { get; } = Inputs.Required("--purpose TEXT", "What it is for, in your words").With(required: usualPurpose is null);
+    public Option<string> Purpose { get; } =
+        Inputs.Required("--purpose TEXT", "What it is for, in your words").With(required: usualPurpose is null);
 
     public Option<TimeSpan?> Expires { get; } =
         Inputs.Span("--expires", "How long it may be used, at most 7d [default: 24h, and as long as rules have a signature wait]");

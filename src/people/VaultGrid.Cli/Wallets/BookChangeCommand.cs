@@ -64,10 +64,7 @@ internal sealed class BookChangeCommand : LeafCommand
         {
             if (!ListedPayee.IsNamedByRule(rules, Book))
                 run.Screen.Progress($"note: no rule of the key names the list '{Book}', so enclaves don't enforce it; '{FirstRule}' would");
-            return inForce with
-            {
-                Rules = rules.With(addresses, rules.Prices).OrEnd(),
-            };
+            return inForce with { Rules = rules.With(addresses, rules.Prices).OrEnd() };
         }
 
         run.Screen.Progress($"note: the key gets its first rule, '{FirstRule}': none of its accounts signs anything else afterwards");

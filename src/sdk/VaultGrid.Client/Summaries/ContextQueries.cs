@@ -39,7 +39,11 @@ internal static class ContextQueries
     }
 
     /// <summary>What comes with an open request whose policy is replaced.</summary>
-    public static async Task<IEnumerable<ReadOnlyMemory<byte>>> FormerAsync(IVaultGrid grid, Request request, CancellationToken cancellationToken)
+    public static async Task<IEnumerable<ReadOnlyMemory<byte>>> FormerAsync(
+        IVaultGrid grid,
+        Request request,
+        CancellationToken cancellationToken
+    )
     {
         var told = await grid.GetRequestAsync(request.Id, cancellationToken).ConfigureAwait(false);
         var sent = told.Is(out var status, out _) ? status.InForce : null;

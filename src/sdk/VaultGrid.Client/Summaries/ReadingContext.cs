@@ -61,7 +61,8 @@ public sealed record ReadingContext
     public KeyPolicy? JudgeOf(Request request) =>
         InForce
             .Select(utf8 => KeyPolicy.Parse(utf8.Span).Is(out var policy, out _) && policy.Keeps(request) ? policy : null)
-            .MaxBy(policy => policy?.Number) ?? PolicyOf(request);
+            .MaxBy(policy => policy?.Number)
+        ?? PolicyOf(request);
 
     /// <summary>The policy's names, with <see cref="Descriptors"/>.</summary>
     public KnownNames NamesFor(Request request)

@@ -141,7 +141,10 @@ public sealed record RequestBrief(
 
     private static Change? Compare(KeyPolicy? before, Hash256 next, byte[]? document) =>
         before is not null && Alone(document).Policy(next) is { } after
-            ? new Change([.. Loosenings.Between(before, after), .. Differences.Between(before, after)], [.. Differences.Warnings(before, after)])
+            ? new Change(
+                [.. Loosenings.Between(before, after), .. Differences.Between(before, after)],
+                [.. Differences.Warnings(before, after)]
+            )
             : null;
 
     private static ReadingContext Alone(byte[]? document) => new() { InForce = [document] };

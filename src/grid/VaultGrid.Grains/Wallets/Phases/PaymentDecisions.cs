@@ -157,10 +157,7 @@ internal static class PaymentDecisions
                 $"{why}; order it anew, under the same id",
                 freesId: true
             ),
-            [_] => payment.Without(
-                version,
-                $"{why}, and an enclave may have signed it before; check the chain, then take a new id"
-            ),
+            [_] => payment.Without(version, $"{why}, and an enclave may have signed it before; check the chain, then take a new id"),
             _ => payment.Without(version, why),
         };
 

@@ -18,10 +18,10 @@ internal static class OpenChanges
 
     public static async Task WarnOfRivalsAsync(Invocation run, KeyTerms key)
     {
-        var query = new RequestQuery { State = "open", Action = "change-policy" };
+        var query = new RequestQuery { State = "open", Limit = PageQuery.LimitMax };
         if (!(await run.Grid.ListRequestsAsync(query, run.Cancellation)).Is(out var page, out _))
             return;
-        foreach (var listed in page.Items.Where(listed => (listed.Key ?? key.Key) == key.Key))
+        foreach (var listed in page.Items.Where(listed => listed.Action == "change-policy" && (listed.Key ?? key.Key) == key.Key))
         {
             if (
                 (await run.Grid.GetRequestAsync(listed.RequestId, run.Cancellation)).Is(out var filed, out _)

@@ -105,7 +105,9 @@ public sealed partial class OrderVerifier
         _payers[name] = (hash, payer);
         if (hash == request.Policy || request.Key != account.Key)
             return payer;
-        var former = payer.Policy.Keeps(request) ? await ContextQueries.FormerAsync(_grid, request, cancellationToken).ConfigureAwait(false) : [];
+        var former = payer.Policy.Keeps(request)
+            ? await ContextQueries.FormerAsync(_grid, request, cancellationToken).ConfigureAwait(false)
+            : [];
         return new ReadingContext { InForce = [.. former] }.PolicyOf(request) is { } named
             ? new AccountPolicy(payer.Account, named)
             : new Refusal(RefusalCode.GridUnavailable, "its request names another policy than the key has");
