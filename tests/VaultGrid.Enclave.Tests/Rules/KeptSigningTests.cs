@@ -52,7 +52,9 @@ public sealed class KeptSigningTests : IAsyncLifetime
         await ChangeAsync(_policy, keepsRequests: false);
         var (rejected, unnamed, kept) = (Payment(Ruled.Other), Payment(Ruled.Client), Payment(Ruled.Other));
         await ChangeAsync(_policy with { Rules = _policy.Rules!.With([], []).Value });
-        await _node.AskAsync(new RejectCall(rejected.Request, [.. _grid.Admins.Select(admin => admin.Reject(Hash256.Sha256(rejected.Request.Span)))]));
+        await _node.AskAsync(
+            new RejectCall(rejected.Request, [.. _grid.Admins.Select(admin => admin.Reject(Hash256.Sha256(rejected.Request.Span)))])
+        );
         await ChangeAsync(Ruled.With(_policy, "permit transfer"));
 
         await _node.RefusesAsync(RefusalCode.PolicySuperseded, vetoed);

@@ -33,12 +33,17 @@ public sealed class LooseningTests
         Says("address book: it is erased", Rules($"list book {Treasury.Supplier}"), Rules());
         Says("rules: 'forbid delegation' ends", Rules("forbid delegation"), Rules());
         Says("screening: deposits", Rules().WithDepositScreener("screen").Value, Rules());
-        Says("payees: the forbidden", Rules("forbid any to blocked", Blocked, $"list blocked {Treasury.Supplier}"), Rules("forbid any to blocked", Blocked));
+        Says(
+            "payees: the forbidden",
+            Rules("forbid any to blocked", Blocked, $"list blocked {Treasury.Supplier}"),
+            Rules("forbid any to blocked", Blocked)
+        );
     }
 
     private static PolicyRules Rules(params string[] lines) => Written.Lines([Written.Ether, Written.Dollar, .. lines]);
 
-    private static PolicyRules Priced(string price) => Rules().With([], [PolicyPrice.Understand($"ETH {price} USD 2027-01-01").Value]).Value;
+    private static PolicyRules Priced(string price) =>
+        Rules().With([], [PolicyPrice.Understand($"ETH {price} USD 2027-01-01").Value]).Value;
 
     private static void Says(string? expected, PolicyRules before, PolicyRules after)
     {

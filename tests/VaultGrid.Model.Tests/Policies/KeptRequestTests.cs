@@ -89,7 +89,9 @@ public sealed class KeptRequestTests
     {
         var text = Encoding.UTF8.GetString(policy.ToUtf8());
         var edited = $"[{string.Join(',', items.Select(item => $"\"{item}\""))}]";
-        return KeyPolicy.Parse(Encoding.UTF8.GetBytes(text.Replace(JsonNode.Parse(text)![member]!.ToJsonString(), edited, StringComparison.Ordinal)));
+        return KeyPolicy.Parse(
+            Encoding.UTF8.GetBytes(text.Replace(JsonNode.Parse(text)![member]!.ToJsonString(), edited, StringComparison.Ordinal))
+        );
     }
 
     private static SignRequest Under(KeyPolicy policy) =>

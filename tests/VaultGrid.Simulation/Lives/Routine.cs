@@ -29,13 +29,18 @@ internal static class Routine
             return policy.Following(policy, keepsRequests: true);
         return policy.Number % 2 == 0
             ? RoutineChanges.SetPrices(policy, [PolicyPrice.Understand($"{chain.Coin} {3000 + policy.Number} USD 2027-01-01").Value])
-            : RoutineChanges.AddPayee(policy, chain.Ledger.StrangerAddress(FirstPayee + (int)policy.Number), $"payee-{policy.Number}", null);
+            : RoutineChanges.AddPayee(
+                policy,
+                chain.Ledger.StrangerAddress(FirstPayee + (int)policy.Number),
+                $"payee-{policy.Number}",
+                null
+            );
     }
 
     private static async Task TryAsync(Scene scene, Desk desk, Site site)
     {
         var (grid, world) = (desk.Estate.Home.Grid, desk.World);
-        await scene.Shared.TestBackupAsync();
+        await ((SharedKey)scene.Key).TestBackupAsync();
         await ChangeAsync(scene, site, times: 3);
         await world.SleepAsync(60);
         var kept = await OrderAsync("payee-1");
@@ -51,13 +56,13 @@ internal static class Routine
         var context = await ReadingContext.AskAsync(grid, request, default);
         Demand(context.PolicyOf(request)?.Number < context.JudgeOf(request)?.Number, "approvers lack the request's own policy");
 
-        desk.Chain.IsCongested = true;
+        desk.Chain.Ledger.IsCongested = true;
         await desk.Estate.Admins.ApproveAsync(desk.Estate.Home, request.Id);
         await world.SleepAsync(15);
         await ChangeAsync(scene, site, times: 1);
         var faster = await grid.Wallet.SpeedUpAsync(Desk.Treasury, "payee-1", new(), default).OrSetback();
         Demand(faster.Transactions is [_, .., { Hash: not null }], $"the speed-up is not signed: {faster.Detail}");
-        desk.Chain.IsCongested = false;
+        desk.Chain.Ledger.IsCongested = false;
         await world.SleepAsync(60);
         Demand((await StatusAsync("payee-1")).State == PaymentStates.Final, "the payment is not final");
 
@@ -67,7 +72,18 @@ internal static class Routine
         Task<PaymentStatus> StatusAsync(string id) => grid.Wallet.GetPaymentAsync(Desk.Treasury, id, default).OrSetback();
 
         Task<VerifiedOrder<PaymentStatus>> OrderAsync(string payee) =>
-            new OrderVerifier(grid, verifier: null).SendAsync(Desk.Treasury, new() { Id = payee, To = payee, Amount = "1" }, default).OrSetback();
+            new OrderVerifier(grid, verifier: null)
+                .SendAsync(
+                    Desk.Treasury,
+                    new()
+                    {
+                        Id = payee,
+                        To = payee,
+                        Amount = "1",
+                    },
+                    default
+                )
+                .OrSetback();
     }
 
     private static void Demand(bool holds, string otherwise)

@@ -127,7 +127,7 @@ public sealed record KeyPolicy
         && CertificateIdentity.Parse(permission.Identity).Is(out var client, out _)
         && Rules?.Screeners.Except(Rules.Rules.SelectMany(rule => rule.Callers)).Contains(client.Name) is true;
 
-    /// <summary>The requests that stay open. A copy with another predecessor keeps none, so no successor inherits them by mistake.</summary>
+    /// <summary>The requests that stay open. A copy with another predecessor keeps none, so none is kept by mistake.</summary>
     internal KeptRequests Kept
     {
         get => field.Policies is [.., var last] && last == Predecessor ? field : KeptRequests.None;

@@ -1,5 +1,4 @@
 using System.Globalization;
-using VaultGrid.Model.Json;
 using VaultGrid.Model.Rules;
 
 namespace VaultGrid.Model;

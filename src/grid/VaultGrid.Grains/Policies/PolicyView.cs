@@ -17,7 +17,7 @@ internal sealed class PolicyView(OtherSites sites, TimeProvider time)
     private long _bytes;
 
     /// <summary>
-    /// The policy that judges a request: the key's newest if that keeps it, else the one that it names. Null where the grid has not seen it.
+    /// The policy that judges a request: the key's newest if that keeps it, else the one that it names. Null for an unknown one.
     /// </summary>
     public async ValueTask<KeyPolicy?> FindAsync(IGrainFactory grains, Request request, CancellationToken cancellationToken)
     {

@@ -1,3 +1,4 @@
+using VaultGrid.Cli.Grids;
 using VaultGrid.Cli.Guides.Places;
 using VaultGrid.Cli.Keys;
 
