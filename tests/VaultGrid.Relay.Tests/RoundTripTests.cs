@@ -74,7 +74,13 @@ public sealed class RoundTripTests(RelayFixture fixture) : IClassFixture<RelayFi
             (await grid.VerifyBackupAsync(Node, Filled.Of<BackupTest>(), default).Value(), [Node, Filled.Of<BackupTest>()]),
         [nameof(IVaultGrid.GetHostsAsync)] = async grid => (await grid.GetHostsAsync(default).Value(), []),
         [nameof(IVaultGrid.GetBackupsAsync)] = async grid => (await grid.GetBackupsAsync(Cluster, Key, default).Value(), [Cluster, Key]),
-        [nameof(IVaultGrid.GetAuditLogAsync)] = async grid => (await grid.GetAuditLogAsync(Cluster, default).Value(), [Cluster]),
+        [nameof(IVaultGrid.FreezeKeyAsync)] = async grid =>
+{
+var (key, freeze) = (Filled.Of<Hash256>(), Filled.Of<FreezeSubmission>());
+return (await grid.FreezeKeyAsync(Cluster, key, freeze, default).Value(), [Cluster, key, freeze]);
+},
+[nameof(IVaultGrid.GetFreezesAsync)] = async grid => (await grid.GetFreezesAsync(Cluster, Filled.Of<Hash256>(), default).Value(), [Cluster, Filled.Of<Hash256>()]),
+[nameof(IVaultGrid.GetAuditLogAsync)] = async grid => (await grid.GetAuditLogAsync(Cluster, default).Value(), [Cluster]),
         [nameof(IVaultGrid.ListAuditAsync)] = async grid => (await grid.ListAuditAsync(Cluster, Page, default).Value(), [Cluster, Page]),
         [nameof(IVaultGrid.ProveAuditAsync)] = async grid =>
             (await grid.ProveAuditAsync(Cluster, Proof, default).Value(), [Cluster, Proof]),

@@ -7,6 +7,7 @@ using VaultGrid.Grains.Clusters;
 using VaultGrid.Grains.Clusters.Synchronisation;
 using VaultGrid.Grains.Custodies;
 using VaultGrid.Grains.Enclaves;
+using VaultGrid.Grains.Freezes;
 using VaultGrid.Grains.Screenings;
 using VaultGrid.Grains.SharedKeys;
 using VaultGrid.Grains.Signing;
@@ -35,6 +36,8 @@ public static class GrainServices
         services.TryAddSingleton<CertificateSightings>();
         services.AddSingleton<RightsView>();
         services.AddSingleton<PolicyView>();
+        services.AddSingleton<FreezeView>();
+        services.AddSingleton<FreezeCourier>();
         services.AddSingleton<ScreeningDesk>();
         services.AddSingleton<BridgeAdmission>();
         services.AddSingleton<EnclaveInstruments>();

@@ -1,8 +1,32 @@
 namespace VaultGrid.Client.Grains;
 
-/// <content>How safe the keys are.</content>
+/// <content>How safe the keys are, and their freezes.</content>
 public sealed partial class GrainVaultGrid
 {
+    private IFreezeBridgeGrain Freezes => _grains.GetGrain<IFreezeBridgeGrain>(IGridGrain.Key);
+
+    /// <inheritdoc/>
+    public Task<Outcome<KeyFreezes>> FreezeKeyAsync(
+        ClusterId cluster,
+        Hash256 key,
+        FreezeSubmission freeze,
+        CancellationToken cancellationToken
+    )
+    {
+        ArgumentNullException.ThrowIfNull(freeze);
+        var given = freeze.ToFreeze(key);
+        return FreezeCheck.Form(given).Refusal is { } malformed
+            ? Task.FromResult<Outcome<KeyFreezes>>(malformed)
+            : GrainDoor.AskAsync(
+                () => Freezes.FreezeAsync(cluster, new GivenFreeze(given.ToString()), cancellationToken),
+                Mapping.ToStatus
+            );
+    }
+
+    /// <inheritdoc/>
+    public Task<Outcome<KeyFreezes>> GetFreezesAsync(ClusterId cluster, Hash256 key, CancellationToken cancellationToken) =>
+        GrainDoor.AskAsync(() => Freezes.GetAsync(key, cancellationToken), Mapping.ToStatus);
+
     /// <inheritdoc/>
     public Task<Outcome<Page<KeySafetyStatus>>> ListKeySafetyAsync(KeySafetyQuery query, CancellationToken cancellationToken) =>
         ListKeySafetyAsync(query, sees: _ => true, cancellationToken);

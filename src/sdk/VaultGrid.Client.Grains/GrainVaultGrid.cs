@@ -361,7 +361,7 @@ public sealed partial class GrainVaultGrid : IVaultGrid
     public Task<Outcome<DeviceStatement>> GetNodeStateAsync(NodeId node, StateQuery query, CancellationToken cancellationToken)
     {
         ArgumentNullException.ThrowIfNull(query);
-        var question = new AskState(query.Nonce, query.Key, query.Path?.ToString());
+        var question = new AskState(query.Nonce, query.Key, query.Path?.ToString()) { Freezes = query.Freezes };
         return GrainDoor.AskAsync(() => Cluster(node.Cluster).GetStateAsync(node, question, cancellationToken), Mapping.ToStatus);
     }
 

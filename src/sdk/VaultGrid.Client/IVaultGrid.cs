@@ -202,6 +202,26 @@ public interface IVaultGrid
             new Refusal(RefusalCode.InputUnsupported, "this implementation of IVaultGrid has no history of backups")
         );
 
+    /// <summary>
+    /// Freezes a key, or one client's permits for it, until a change of its policy lifts that. Safe to repeat. Ask the holders for their
+    /// receipts with <see cref="GridVerifier.ConfirmFreezeAsync"/>.
+    /// </summary>
+    Task<Outcome<KeyFreezes>> FreezeKeyAsync(
+        ClusterId cluster,
+        Hash256 key,
+        FreezeSubmission freeze,
+        CancellationToken cancellationToken
+    ) =>
+        Task.FromResult<Outcome<KeyFreezes>>(
+            new Refusal(RefusalCode.InputUnsupported, "this implementation of IVaultGrid freezes no keys")
+        );
+
+    /// <summary>A key's freezes in force, and which holders store them.</summary>
+    Task<Outcome<KeyFreezes>> GetFreezesAsync(ClusterId cluster, Hash256 key, CancellationToken cancellationToken) =>
+        Task.FromResult<Outcome<KeyFreezes>>(
+            new Refusal(RefusalCode.InputUnsupported, "this implementation of IVaultGrid freezes no keys")
+        );
+
     /// <summary>For each key that the caller sees: how many more holders it can lose, and whether it has a tested backup.</summary>
     Task<Outcome<Page<KeySafetyStatus>>> ListKeySafetyAsync(KeySafetyQuery query, CancellationToken cancellationToken) =>
         Task.FromResult<Outcome<Page<KeySafetyStatus>>>(

@@ -113,7 +113,7 @@ public sealed partial class MetricsTests(WatchedGrid watched)
     // The silo's first looks at what expires and at a new key's safety follow by some seconds.
     private async Task<HashSet<string>> NamesAfterFirstLooksAsync()
     {
-        string[] late = ["vaultgrid_expiry_remaining_seconds", "vaultgrid_safety_spare_holders", "vaultgrid_safety_backup_tested"];
+        string[] late = ["vaultgrid_expiry_remaining_seconds", "vaultgrid_safety_spare_holders", "vaultgrid_safety_backup_tested", "vaultgrid_safety_freezes"];
         await Wait.UntilAsync(
             $"the metrics have {string.Join(", ", late)}",
             async () => !late.Except(Names(await FetchAsync())).Any(),

@@ -26,7 +26,7 @@ internal sealed class EnclaveWire(World world, TimeProvider silo, SimulatedEncla
                 or EnclaveCallKind.Ping
                 or EnclaveCallKind.AuditEntries
                 or EnclaveCallKind.DescribeShare
-                or EnclaveCallKind.Ledgers
+                or EnclaveCallKind.Ledgers or EnclaveCallKind.Freezes
             )
         )
             world.OnActed();

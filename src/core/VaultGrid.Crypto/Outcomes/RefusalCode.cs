@@ -410,4 +410,7 @@ public enum RefusalCode
 
     /// <summary>A screener has refused it.</summary>
     ScreeningRefused,
+
+    /// <summary>An administrator has frozen the key, or this client's permits. The key's quorum lifts that.</summary>
+    KeyFrozen,
 }

@@ -115,6 +115,7 @@ public static class RefusalCodes
             RefusalCode.KeyBroken => "key.broken",
             RefusalCode.KeyLimit => "key.limit",
             RefusalCode.PolicyRules => "policy.rules",
+            RefusalCode.KeyFrozen => "key.frozen",
             RefusalCode.PolicyWaiting => "policy.waiting",
             RefusalCode.ScreeningWaits => "screening.waits",
             RefusalCode.ScreeningRefused => "screening.refused",
@@ -196,8 +197,11 @@ public static class RefusalCodes
 
             RefusalCode.StateConflict or RefusalCode.KeyExists or RefusalCode.WalletConflict => RefusalCause.Conflict,
 
-            RefusalCode.PolicyRules or RefusalCode.PolicyWaiting or RefusalCode.ScreeningWaits or RefusalCode.AuditRate =>
-                RefusalCause.Limit,
+            RefusalCode.PolicyRules
+            or RefusalCode.PolicyWaiting
+            or RefusalCode.ScreeningWaits
+            or RefusalCode.AuditRate
+            or RefusalCode.KeyFrozen => RefusalCause.Limit,
 
             RefusalCode.EnclaveDetached
             or RefusalCode.EnclaveBusy

@@ -37,6 +37,9 @@ public static class AuditActions
     /// <summary>Administrators rejected a request. The entry's approvals are their certificates, and its subject has the reason.</summary>
     public const string Reject = "request.reject";
 
+    /// <summary>A freeze was stored. The entry's approvals are its signer's certificate, and its subject has the reason.</summary>
+    public const string Freeze = "key.freeze";
+
     /// <summary>A key was sealed to another node.</summary>
     public const string Release = "key.release";
 

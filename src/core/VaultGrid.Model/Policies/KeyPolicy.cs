@@ -108,6 +108,9 @@ public sealed record KeyPolicy
     /// <summary>The passkeys that count as their administrators' own keys, in ordinal order of their text.</summary>
     public ImmutableArray<OwnPasskey> OwnPasskeys { get; init; } = [];
 
+    /// <summary>The freezes that were lifted. A successor must carry them on.</summary>
+    public FreezeLifts Lifts { get; init; } = FreezeLifts.None;
+
     /// <summary>The administrators' names, in order of identity. They are only shown.</summary>
     public ImmutableArray<AdminName> Names { get; init; } = [];
 
@@ -134,7 +137,7 @@ public sealed record KeyPolicy
         init;
     } = KeptRequests.None;
 
-    private bool NeedsVersion7 => !Kept.IsEmpty || !OwnPasskeys.IsEmpty;
+    private bool NeedsVersion7 => !Kept.IsEmpty || !Lifts.IsEmpty || !OwnPasskeys.IsEmpty;
 
     private bool NeedsScreeningVersion => Rules is { Prices.IsEmpty: false } or { Screeners.IsEmpty: false };
 
@@ -190,6 +193,7 @@ public sealed record KeyPolicy
             writer.AddAll(OwnPasskeyList.Member, OwnPasskeys);
         PolicyNames.AddTo(writer, this);
         Kept.AddTo(writer);
+        Lifts.AddTo(writer);
         return writer.ToUtf8();
     }
 
@@ -233,6 +237,7 @@ public sealed record KeyPolicy
             Names = PolicyNames.TakePeople(reader),
             TokenNames = PolicyNames.TakeTokens(reader),
             Kept = KeptRequests.Take(reader),
+            Lifts = FreezeLifts.Take(reader),
         };
         if (reader.Version == VersionWithPermissions && !policy.NeedsPermissions)
             reader.Fail("a policy without permissions and refresh is written in version 1");
@@ -276,6 +281,8 @@ public sealed record KeyPolicy
                 RefusalCode.StateConflict,
                 $"policy {Number} of '{KeyId}' does not follow policy {predecessor.Number} of '{predecessor.KeyId}'"
             );
+        if (!Lifts.Follows(predecessor.Lifts))
+            return new Refusal(RefusalCode.StateConflict, $"policy {Number} of '{KeyId}' must carry on the 'lifts' of the one before");
         return default(Done);
     }
 
@@ -333,6 +340,8 @@ public sealed record KeyPolicy
     {
         if (Number == 0 || (Number == 1) != (Predecessor is null))
             return "the first policy is number 1 and has no predecessor; every other has one";
+        if (Number == 1 && !Lifts.IsEmpty)
+            return "the first policy has lifted nothing";
         if (Quorum < 1 || Quorum > Admins.Length)
             return "the quorum lies between 1 and the number of administrators";
         for (var i = 1; i < Admins.Length; i++)

@@ -83,6 +83,9 @@ public abstract record Request
     /// <summary>What it is for, in the requester's words; approvers see it marked as such.</summary>
     public required string Purpose { get; init; }
 
+    /// <summary>Of a restore: the freezes that it must not undo. No other request has any.</summary>
+    public FreezeSet Freezes { get; init; } = FreezeSet.None;
+
     /// <summary>True where enclaves of a cluster are to act on it.</summary>
     public bool IsFor(ClusterId cluster) => Clusters is { } clusters ? clusters.Contains(cluster) : Cluster == cluster;
 

@@ -40,6 +40,7 @@ public sealed class RequestDocument
         _ = request.Clusters is { } clusters ? writer.AddAll("clusters", clusters.All) : writer.Add("cluster", request.Cluster);
         if (request.Policies is { } policies)
             writer.AddAll("policies", policies.Hashes);
+        request.Freezes.AddTo(writer);
         request.WriteMembers(writer);
         var document = Parse(writer.ToUtf8()).Value;
         return document.CheckPurpose().Is(out _, out var hidden) ? document : throw new FormatException(hidden.Detail);

@@ -21,6 +21,7 @@ public sealed record RestoreKeyRequest : Request
         Key = reader.Hash("key");
         Node = RequestMembers.Node(reader);
         Backup = reader.Hash("backup");
+        Freezes = FreezeSet.Take(reader);
         // Where the key is still known it is copied, not restored.
         if (reader.HashOrNone("replaces") is not null)
             reader.Fail("member 'replaces' of a key's restoration is 'none'");

@@ -19,6 +19,7 @@ public sealed record RestoreNodeRequest : Request
     {
         Node = RequestMembers.Node(reader);
         Replaces = reader.Hash("replaces");
+        Freezes = FreezeSet.Take(reader);
     }
 
     /// <inheritdoc/>

@@ -21,6 +21,7 @@ public sealed record RestoreShareRequest : Request
         Key = reader.Hash("key");
         Node = RequestMembers.Holder(reader);
         Backup = reader.Hash("backup");
+        Freezes = FreezeSet.Take(reader);
         Replaces = reader.Hash("replaces");
     }
 

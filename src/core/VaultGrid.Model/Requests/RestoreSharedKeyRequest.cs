@@ -24,6 +24,7 @@ public sealed record RestoreSharedKeyRequest : Request
         KeyId = reader.Parsed<KeyId>("keyId", KeyId.TryParse);
         KeyPolicy = reader.Hash("keyPolicy");
         Backup = reader.Hash("backup");
+        Freezes = FreezeSet.Take(reader);
         Content = reader.Hash("content");
         Witness = reader.Has("witness") ? reader.Hash("witness") : null;
         Holders = RequestMembers.Holders(reader);

@@ -36,6 +36,9 @@ public sealed record StateStatement
     /// <summary>The extended public key at the path that was asked for; null if none was.</summary>
     public ExtendedPublicKey? Account { get; init; }
 
+    /// <summary>The key's freezes that are stored and in force, if they were asked for: this is the enclave's receipt for them.</summary>
+    public IReadOnlyList<FreezeMark> Freezes { get; init; } = [];
+
     private static ReadOnlySpan<byte> Tag => "VaultGrid/v1/state\0"u8;
 
     /// <summary>The bytes that the device key signs.</summary>
@@ -45,7 +48,10 @@ public sealed record StateStatement
         StateQuery.Write(writer, Query);
         writer.Time(Time).Hash(Admins).Hash(Membership).Hash(Root).List(Lists, StatedList.Write).Flag(Key is not null);
         Key?.Write(writer);
-        return writer.Bytes(Account?.ToBytes() ?? []).ToArray();
+        writer.Bytes(Account?.ToBytes() ?? []);
+        if (Query.Freezes)
+            writer.List(Freezes, FreezeMark.Write);
+        return writer.ToArray();
     }
 
     /// <summary>Reads what <see cref="ToBytes"/> wrote. No signature is verified.</summary>
@@ -66,6 +72,8 @@ public sealed record StateStatement
             Key = reader.Flag() ? StatedKey.Read(ref reader) : null,
             Account = ReadAccount(ref reader),
         };
+        if (statement.Query.Freezes)
+            statement = statement with { Freezes = reader.List(bytes.Length, FreezeMark.Read) };
         return reader.End("an enclave's statement of its state", out var refusal) ? statement : refusal;
     }
 

@@ -194,4 +194,10 @@ public enum EnclaveCallKind : byte
 
     /// <summary><see cref="LedgersCall"/>.</summary>
     Ledgers = 82,
+
+    /// <summary><see cref="FreezeCall"/>.</summary>
+    Freeze = 90,
+
+    /// <summary><see cref="FreezesCall"/>.</summary>
+    Freezes = 91,
 }

@@ -11,6 +11,9 @@ public sealed record ReleaseStatement(ReleaseHeader Header, KeyEvidence Evidence
     /// <summary>The largest sealed key, in bytes.</summary>
     public const int SealedKeyLimit = 64 * 1024;
 
+    /// <summary>The key's freezes in force. They are left out where there are none, so that earlier enclaves read the rest.</summary>
+    public FreezeSet Freezes { get; init; } = FreezeSet.None;
+
     private static ReadOnlySpan<byte> Tag => "VaultGrid/v1/release\0"u8;
 
     /// <summary>The bytes that the holder's D key signs.</summary>
@@ -18,7 +21,10 @@ public sealed record ReleaseStatement(ReleaseHeader Header, KeyEvidence Evidence
     {
         var writer = new WireWriter().Fixed(Tag).Bytes(Header.ToBytes());
         KeyEvidence.Write(writer, Evidence);
-        return writer.Bytes(SealedKey.Span).ToArray();
+        writer.Bytes(SealedKey.Span);
+        if (!Freezes.IsEmpty)
+            FreezeSet.Write(writer, Freezes);
+        return writer.ToArray();
     }
 
     /// <summary>Reads the statement.</summary>
@@ -29,8 +35,11 @@ public sealed record ReleaseStatement(ReleaseHeader Header, KeyEvidence Evidence
         var header = reader.Bytes(EnclaveLimits.Document);
         var evidence = KeyEvidence.Read(ref reader);
         var sealedKey = reader.Memory(SealedKeyLimit);
+        var freezes = reader.AtEnd ? FreezeSet.None : FreezeSet.Read(ref reader);
         if (!reader.End("a release statement", out var refusal))
             return refusal;
-        return ReleaseHeader.Parse(header).Is(out var parsed, out refusal) ? new ReleaseStatement(parsed, evidence, sealedKey) : refusal;
+        return ReleaseHeader.Parse(header).Is(out var parsed, out refusal)
+            ? new ReleaseStatement(parsed, evidence, sealedKey) { Freezes = freezes }
+            : refusal;
     }
 }

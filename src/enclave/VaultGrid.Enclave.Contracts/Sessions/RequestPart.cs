@@ -51,7 +51,8 @@ public sealed record RequestPart(ReadOnlyMemory<byte> Request, ReadOnlyMemory<by
         return reader.End("a part of a request", out var refusal) ? new RequestPart(request, document, (int)number) : refusal;
     }
 
-    private static ReadOnlySpan<byte> Unwrapped(ReadOnlySpan<byte> asked)
+    /// <summary>The request, item or call in such bytes, without a part or a replacement around it.</summary>
+    public static ReadOnlySpan<byte> Unwrapped(ReadOnlySpan<byte> asked)
     {
         if (Is(asked) && Parse(asked).Is(out var part, out _))
             asked = part.Request.Span;

@@ -108,10 +108,14 @@ internal sealed class ActionModule : IEnclaveModule
             return refusal;
         using (key)
             return context.Change(
-                state => _actions.Carry(document, call, key, state),
+                state => _actions.Carry(document, call, key, state).Then(step => KeepFreezes(document.Request, step, state)),
                 _ => AuditNote.Of(document, _requests.Own(document, call.Approvals, seen))
             );
     }
+
+    // In the restore's own step, so that the key is never usable without them. A repetition changes nothing.
+    private static Outcome<Step<Performed>> KeepFreezes(Request request, Step<Performed> step, VaultState before) =>
+        ReferenceEquals(step.Next, before) ? step : step with { Next = step.Next.WithFreezes(request.Freezes) };
 
     // At retirement, under the vault's gate; the vault sees to the D key itself.
     private void DestroyKeys(VaultState state)

@@ -54,6 +54,7 @@ internal sealed class EnclaveCore : IDisposable
             sessions,
             ceremonies,
             shares,
+            new FreezeModule(),
             new WitnessModule(services),
             new AuditModule(services),
             new LedgerModule(vault.Folder),

@@ -9,7 +9,7 @@ internal static class CeremonyMail
     /// <summary>Bytes of a share.</summary>
     public const int SecretLength = 32;
 
-    /// <summary>Signs and seals.</summary>
+    /// <summary>Signs and seals, behind a <see cref="LetterCover"/> if there is one.</summary>
     public static CeremonyMessage Pack(
         Hash256 ceremony,
         CeremonyMessageKind kind,
@@ -17,7 +17,8 @@ internal static class CeremonyMail
         byte to,
         CeremonyDirectory.Member receiver,
         SecretBytes secret,
-        IDeviceKey device
+        IDeviceKey device,
+        ReadOnlySpan<byte> cover = default
     )
     {
         var signature = device.Sign(Statement(ceremony, kind, from, to, secret));
@@ -25,12 +26,16 @@ internal static class CeremonyMail
         letter.Write(secret);
         letter.Write(signature);
         using var plaintext = letter.ToSecret();
-        var data = AdditionalData(ceremony, kind, from, to);
+        var data = AdditionalData(ceremony, kind, from, to, cover);
         return new CeremonyMessage(
             kind,
             from,
             to,
-            new WireWriter().Hash(receiver.SessionKeyName).Fixed(SealedBox.Seal(receiver.SessionKey, data, data, plaintext)).ToArray()
+            new WireWriter()
+                .Fixed(cover)
+                .Hash(receiver.SessionKeyName)
+                .Fixed(SealedBox.Seal(receiver.SessionKey, data, data, plaintext))
+                .ToArray()
         );
     }
 
@@ -55,16 +60,14 @@ internal static class CeremonyMail
         int length = SecretLength
     )
     {
-        if (
-            message.Body.Length <= Hash256.Length
-            || keys.Find(new Hash256(message.Body.Span[..Hash256.Length])) is not { } own
-            || !own.TryHold(out var held)
-        )
+        var cover = message.Body.Span[..LetterCover.Read(message.Body.Span).Length];
+        var body = message.Body.Span[cover.Length..];
+        if (body.Length <= Hash256.Length || keys.Find(new Hash256(body[..Hash256.Length])) is not { } own || !own.TryHold(out var held))
             return null;
         using (held)
         {
-            var data = AdditionalData(ceremony, message.Kind, message.From, message.To);
-            if (!SealedBox.Open(held.Value, data, data, message.Body.Span[Hash256.Length..]).Is(out var letter, out _))
+            var data = AdditionalData(ceremony, message.Kind, message.From, message.To, cover);
+            if (!SealedBox.Open(held.Value, data, data, body[Hash256.Length..]).Is(out var letter, out _))
                 return null;
             using (letter)
             {
@@ -92,6 +95,6 @@ internal static class CeremonyMail
             new WireWriter().Hash(ceremony).U8((byte)kind).U8(from).U8(to).Hash(Hash256.Sha256(secret.Span)).Written
         );
 
-    private static byte[] AdditionalData(Hash256 ceremony, CeremonyMessageKind kind, byte from, byte to) =>
-        Tagged.Statement("ceremony-letter", new WireWriter().Hash(ceremony).U8((byte)kind).U8(from).U8(to).Written);
+    private static byte[] AdditionalData(Hash256 ceremony, CeremonyMessageKind kind, byte from, byte to, ReadOnlySpan<byte> cover) =>
+        Tagged.Statement("ceremony-letter", new WireWriter().Hash(ceremony).U8((byte)kind).U8(from).U8(to).Fixed(cover).Written);
 }

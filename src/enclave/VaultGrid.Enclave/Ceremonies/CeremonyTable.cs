@@ -76,6 +76,9 @@ internal sealed partial class CeremonyTable(
         var state = context.State;
         if (!Find(call.Ceremony, state).Is(out var live, out var refusal))
             return refusal;
+        if (LetterCover.Take(call.Messages, live.Key, () => PoliciesOf(live.Key, state), context) is { } unstored)
+            return unstored;
+
         long turn;
         lock (_gate)
         {
@@ -259,6 +262,18 @@ internal sealed partial class CeremonyTable(
         }
     }
 
+    // The newest that this enclave has verified: a new holder knows them only from the ceremony that brings the key.
+    private PolicyChain? PoliciesOf(Hash256 key, VaultState state)
+    {
+        var own = state.Keys.Find(key).Is(out var held, out _) ? held.Policies : null;
+        lock (_gate)
+            return _undone
+                .Where(live => live.Plan.Key == key && !live.Plan.IsBirth)
+                .Select(live => live.Policies)
+                .Prepend(own)
+                .MaxBy(policies => policies?.Current.Number);
+    }
+
     private List<LiveDealing> Competing(CeremonySubject subject)
     {
         _undone.RemoveAll(live => live.IsDone);
@@ -369,6 +384,7 @@ internal sealed partial class CeremonyTable(
         directory.Take(call.Directory, state);
         if (!LiveRepair.Open(plan, place, subject, directory, parts, state).Is(out var repair, out refusal))
             return refusal;
+        repair.Key = dealing.Key;
         return _ceremonies[plan.Id] = repair;
     }
 

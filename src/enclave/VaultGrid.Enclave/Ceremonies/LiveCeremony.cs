@@ -11,6 +11,9 @@ internal abstract class LiveCeremony(CeremonyPlan plan, EnclaveClock clock) : ID
     /// <summary>The plan.</summary>
     public CeremonyPlan Plan => plan;
 
+    /// <summary>The existing key whose shares it carries. The plan of a repair inside another ceremony doesn't name it.</summary>
+    public Hash256 Key { get; set; } = plan.Key;
+
     /// <summary>What it is about.</summary>
     public abstract CeremonySubject Subject { get; }
 

@@ -59,6 +59,9 @@ internal sealed partial class LiveDealing : LiveCeremony
     /// <inheritdoc cref="CeremonyOpening.Approvals"/>
     public IReadOnlyList<Approval> Approvals => _opening.Approvals;
 
+    /// <summary>The key's policies when it was opened.</summary>
+    public PolicyChain Policies => _opening.Policies;
+
     /// <summary>When it was opened.</summary>
     public DateTimeOffset OpenedAt => _openedAt;
 
@@ -445,6 +448,7 @@ internal sealed partial class LiveDealing : LiveCeremony
     {
         if (!_member.HasDealt)
             return;
+        var cover = LetterCover.For(this, state);
         for (var i = 0; i < Plan.Receivers.Count; i++)
         {
             var place = Plan.Receivers[i];
@@ -454,7 +458,7 @@ internal sealed partial class LiveDealing : LiveCeremony
                 continue;
             using var share = _member.ShareFor(new PartyIndex(i + 1));
             messages.Add(
-                CeremonyMail.Pack(_header, CeremonyMessageKind.Share, _opening.Place, place, receiver, share, state.Identity!.Key!)
+                CeremonyMail.Pack(_header, CeremonyMessageKind.Share, _opening.Place, place, receiver, share, state.Identity!.Key!, cover)
             );
             _sharesSent[place] = receiver.SessionKeyName;
         }

@@ -166,8 +166,9 @@ internal sealed class LiveRepair : LiveCeremony
 
         if (_directory.RecipientAt(0, state) is not { } lost || !helper.Sum().Is(out var sum, out _))
             return default(Done);
+        var cover = LetterCover.For(this, state);
         using (sum)
-            _said.Add(CeremonyMail.Pack(_header, CeremonyMessageKind.RepairSum, _place, 0, lost, sum, state.Identity!.Key!));
+            _said.Add(CeremonyMail.Pack(_header, CeremonyMessageKind.RepairSum, _place, 0, lost, sum, state.Identity!.Key!, cover));
         return Finish();
     }
 

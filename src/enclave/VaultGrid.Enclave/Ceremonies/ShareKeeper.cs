@@ -40,7 +40,7 @@ internal sealed class ShareKeeper(EnclaveClock clock, RestoreGate restores, Acti
                 var old = state.Keys.Find(opening.Plan.Key).Is(out var held, out _) ? held.Material as Share : null;
                 return Step(
                     new VaultKey(history.Evidence, birth, history.Policies, Part(null).WithTotalsAnew()),
-                    state,
+                    state.WithFreezes(opening.Restore.Request.Freezes),
                     old,
                     $"{name} restored"
                 );

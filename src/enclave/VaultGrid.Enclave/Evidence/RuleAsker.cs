@@ -13,4 +13,10 @@ internal sealed record RuleAsker(Hash256 Document, ImmutableArray<PolicyAdmin> A
 
     /// <summary>The hash of the sheet that they have cleared.</summary>
     public Hash256 Sheet { get; init; }
+
+    /// <summary>The name of the client whose call it is, also where no permit of the rules can name it.</summary>
+    public string? Client { get; init; } = Caller?.Identity.Name;
+
+    /// <summary>All clients on whose word the key would sign.</summary>
+    public IEnumerable<string> Clients => Client is null ? ClearedBy : ClearedBy.Add(Client);
 }

@@ -44,8 +44,8 @@ internal sealed class CalledUse(Standing standing, CallGate calls, KeySigner sig
             return refusal;
         if (!rules.Clearances.Add(asker, call.Approvals, key, request: null, () => reading, state).Is(out asker, out refusal))
             return refusal;
-        if (!rules.Admit(key, reading, asker, context).Is(out _, out refusal))
-            return refusal;
+        if (rules.Pass(key, request: null, () => reading, asker, [state.Node], context) is { } unpermitted)
+            return unpermitted;
         var note = new AuditNote(Signed)
         {
             Key = key.Hash,

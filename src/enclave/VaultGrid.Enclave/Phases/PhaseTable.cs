@@ -63,6 +63,7 @@ internal static class PhaseTable
             (Member or Held or Retired, AppendLedger or Ledgers) => true,
             (Certified or Member or Held, Witness or Witnesses or EnclaveCallKind.SessionKey) => true,
             (Certified or Member or Held, Reject or Rejected) => true,
+            (Member, Freeze) or (Member or Held, Freezes) => true,
             _ => false,
         };
 

@@ -16,7 +16,7 @@ internal sealed class RuleGate(LimitKeeper limits, KeySigner signer, NonceKeeper
     /// <summary>Completes an asker before the rules are asked.</summary>
     public Clearances Clearances => clearances;
 
-    /// <summary>The last check of any key before it signs: its rules, if it has any, and the keepers, if its request names any.</summary>
+    /// <summary>The last check of any key before it signs: its freezes, its rules, and the keepers that its request names.</summary>
     /// <param name="key">The key.</param>
     /// <param name="request">The approved request; null for an own call.</param>
     /// <param name="reading">What is signed; read only where it is needed.</param>
@@ -34,6 +34,11 @@ internal sealed class RuleGate(LimitKeeper limits, KeySigner signer, NonceKeeper
     {
         if (request is not null && key.Policies.Current.CheckMeaning(request.Request, reading).Refusal is { } changed)
             return changed;
+
+        // A freeze holds from when it is on disk, and a lift from when it has its witnesses.
+        if (context.Coming.Freezes.InForce(key.Hash, key.Policies.Current).Forbids(asker.Clients) is { } frozen)
+            return frozen;
+
         return request?.Request is SignRequest { Keepers: not null }
             ? nonces.Keep(key, request, reading(), signers, AskRules, context).Refusal
             : AskRules();

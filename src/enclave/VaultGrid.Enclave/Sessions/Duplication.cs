@@ -71,7 +71,8 @@ internal sealed class Duplication(
             var header = Header(join, call.Joiner, key, state);
             var bytes = header.ToBytes();
             var box = SealedBox.Seal(recipient, bytes, bytes, seed.Value);
-            return Signed(new ReleaseStatement(header, key.Evidence, box).ToBytes(), state);
+            var release = new ReleaseStatement(header, key.Evidence, box) { Freezes = state.FreezesOf(key.Hash) };
+            return Signed(release.ToBytes(), state);
         }
     }
 
@@ -123,7 +124,7 @@ internal sealed class Duplication(
             if (!Births.Room(state).Is(out _, out refusal))
                 return refusal;
             var taken = release.Key.Take();
-            var next = state with { Keys = state.Keys.With(taken) };
+            var next = state.WithFreezes(release.Statement.Freezes.OfKey(taken.Hash)) with { Keys = state.Keys.With(taken) };
 
             // Another device may have been this node, and have signed with the key, unless this one is older than the key.
             var isFirst = state.Certificate!.NotBefore + RoleCertificate.ClockDifference <= taken.Evidence.Birth.Time;

@@ -51,6 +51,9 @@ internal sealed class LiveSession : IDisposable
     /// <summary>The step of the store that has counted its request. Nothing of the session leaves until that has taken effect.</summary>
     public WaitingVersion? Counted { get; set; }
 
+    /// <summary>The key's stored freezes just before its request was admitted; null while it has no request.</summary>
+    public FreezeSet? Freezes { get; set; }
+
     /// <summary>The places that giving it up would free while it has no request; none unless it was opened as a presignature.</summary>
     public int EvictablePlaces { get; init; }
 

@@ -135,9 +135,17 @@ internal sealed class SessionApproval(RequestCheck requests, CallGate calls, Rul
             return new Refusal(RefusalCode.CallInvalid, "a call comes without approvals");
         if (wish.Subject is SigningSubject.Document)
             return calls.Asker(call, key, state, fillsGap: wish.Request is not null);
+
+        string? client = null;
         return calls
-            .Authorise(call.Call, call.Parameters.Span, state, (body, caller) => KeyCalls.Permit(body, caller, key, SignParameters.Action))
-            .Then<RuleAsker>(_ => new RuleAsker(wish.Hash, []));
+            .Authorise(call.Call, call.Parameters.Span, state, Permit)
+            .Then<RuleAsker>(_ => new RuleAsker(wish.Hash, []) { Client = client });
+
+        Outcome<Done> Permit(CallBody body, RoleCertificate caller)
+        {
+            client = caller.Identity.Name;
+            return KeyCalls.Permit(body, caller, key, SignParameters.Action);
+        }
     }
 
     private readonly record struct CheckedWish(SessionWish Wish, ApprovedMessage Message, Func<SigningReading> Meaning, RuleAsker Asker);

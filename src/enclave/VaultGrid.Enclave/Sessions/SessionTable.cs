@@ -67,6 +67,8 @@ internal sealed class SessionTable(
         {
             if (IsUncounted(known, context))
                 return SealedVault.Waits();
+            if (IsOvertakenByFreeze(known, context))
+                return LiveSession.Unknown(call.Plan.Session);
             return known.Cast.Header.Equals(cast.Header)
                 ? known.Open(state.Identity!.Key!)
                 : new Refusal(RefusalCode.SessionConflict, "another session has this id");
@@ -83,6 +85,8 @@ internal sealed class SessionTable(
             return refusal;
         if (IsUncounted(session, context))
             return SealedVault.Waits();
+        if (IsOvertakenByFreeze(session, context))
+            return LiveSession.Unknown(call.Session);
 
         ApprovedMessage? approved = null;
         var header = session.Cast.Header;
@@ -94,6 +98,7 @@ internal sealed class SessionTable(
                 return refusal;
 
             session.Counted = context.LeftWaiting ?? session.Counted;
+            session.Freezes ??= state.Freezes.OfKey(key.Hash);
 
             // It is on its way to disk while the step is taken.
             session.Tell(CallNotes.Requested(key.Hash, call.Session, call.Request, call.Approvals), isAhead: false, context.NoteAhead);
@@ -172,6 +177,10 @@ internal sealed class SessionTable(
 
     // The answer to the call that took the step is held back. Another call must not fetch it, or go on without it.
     private static bool IsUncounted(LiveSession session, CallContext context) => session.Counted?.Next.Version > context.State.Version;
+
+    // A coordinator could keep an admitted session back until after the receipt. What the freeze doesn't concern passes in a new one.
+    private static bool IsOvertakenByFreeze(LiveSession session, CallContext context) =>
+        session.Freezes is { } admitted && admitted != context.State.Freezes.OfKey(session.Cast.Header.Key);
 
     // Before the answer leaves: an alarm that could be undone by a restart would be none.
     private static Refusal? CountAlarm(Hash256 key, IReadOnlyList<NodeId> nodes, CallContext context) =>
@@ -267,6 +276,7 @@ internal sealed class SessionTable(
             opened = new LiveSession(cast, opening, own, clock.Now + (isPresignature ? PreparedLife : Life), () => GiveBack(places))
             {
                 Counted = context.LeftWaiting,
+                Freezes = header.Subject is SessionSubject.Request ? state.Freezes.OfKey(key.Hash) : null,
                 EvictablePlaces = isPresignature ? places : 0,
             };
         }

@@ -40,6 +40,9 @@ internal sealed class DiseUse(Standing standing, CallGate calls)
             )
                 return refusal;
 
+            if (state.FreezesOf(key.Hash).Forbids([admitted.Caller.Identity.Name]) is { } frozen)
+                return frozen;
+
             // Whoever encrypts does so in its own name: j is the caller.
             var caller = admitted.Caller.Identity.Uri;
             if (body.Action == KeyCallRules.Encrypt && !PublicBytes.Equal(input.Identity.Span, Encoding.UTF8.GetBytes(caller)))

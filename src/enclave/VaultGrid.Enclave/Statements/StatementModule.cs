@@ -37,6 +37,7 @@ internal sealed class StatementModule(EnclaveClock clock, KeyUse keys) : IEnclav
             Lists = [.. StatedList.AllOf(authorities)],
             Key = query.Key is { } asked ? KeyStatements.Of(asked, state) : null,
             Account = account,
+            Freezes = query is { Freezes: true, Key: { } frozen } ? [.. state.FreezesOf(frozen).All.Select(freeze => freeze.Mark)] : [],
         }.ToBytes();
         return new SignedStatement(statement, state.Certificate!.Der, state.Identity!.Key!.Sign(statement));
     }

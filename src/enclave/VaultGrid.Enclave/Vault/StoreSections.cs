@@ -37,6 +37,9 @@ internal sealed class StoreSections
 
         /// <summary><see cref="SteadySection"/>.</summary>
         Steady = 8,
+
+        /// <summary><c>FreezeBook</c>, a section of <c>Freezes/</c>.</summary>
+        Freezes = 12,
     }
 
     /// <summary>Numbers in the unversioned part.</summary>

@@ -5,7 +5,12 @@ namespace VaultGrid.Grains;
 /// <param name="Key">The hash of a key's birth record, or null.</param>
 /// <param name="Path">A path of that key, or null.</param>
 [GenerateSerializer, Immutable, Alias("vg.node.ask-state.v1")]
-public sealed record AskState([property: Id(0)] ReadOnlyMemory<byte> Nonce, [property: Id(1)] Hash256? Key, [property: Id(2)] string? Path);
+public sealed record AskState([property: Id(0)] ReadOnlyMemory<byte> Nonce, [property: Id(1)] Hash256? Key, [property: Id(2)] string? Path)
+{
+    /// <summary>True to have that key's freezes stated.</summary>
+    [Id(3)]
+    public bool Freezes { get; init; }
+}
 
 /// <summary>
 /// A cluster's administrators and members from the first on, as its enclaves have them. Clients verify it; no grain does.

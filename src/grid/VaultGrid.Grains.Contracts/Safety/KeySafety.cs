@@ -83,6 +83,10 @@ public sealed record KeySafety
     /// <summary>What to do about it; null where all is well.</summary>
     [Id(13)]
     public required string? BackupRemedy { get; init; }
+
+    /// <summary>Its freezes in force; null where there are none.</summary>
+    [Id(20)]
+    public FreezeReports? Freezes { get; init; }
 }
 
 /// <summary>The safety of all keys.</summary>

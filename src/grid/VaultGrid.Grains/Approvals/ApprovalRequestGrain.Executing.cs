@@ -76,7 +76,12 @@ internal sealed partial class ApprovalRequestGrain : IRemindable
     // A delay of the rules ends, a limit gets room, a screener answers, rights come back.
     private static bool MayPassWithTime(RefusalCode code) =>
         code.IsRetriable()
-        || code is RefusalCode.PolicyWaiting or RefusalCode.PolicyRules or RefusalCode.ScreeningWaits or RefusalCode.CallerRefused;
+        || code
+            is RefusalCode.PolicyWaiting
+                or RefusalCode.PolicyRules
+                or RefusalCode.ScreeningWaits
+                or RefusalCode.KeyFrozen
+                or RefusalCode.CallerRefused;
 
     [LoggerMessage(EventId = 4640, Level = LogLevel.Warning, Message = "Request {Request} could not be executed; it will be tried again")]
     private static partial void LogNotExecuted(ILogger logger, Exception exception, RequestId request);

@@ -242,7 +242,14 @@ internal sealed class ClusterBridgeGrain(
         DerivationPath? path = null;
         if (question.Path is not null && !DerivationPath.Parse(question.Path).Is(out path, out var refusal))
             return refusal;
-        var call = new StateCall(new StateQuery(question.Nonce) { Key = question.Key, Path = path });
+        var call = new StateCall(
+            new StateQuery(question.Nonce)
+            {
+                Key = question.Key,
+                Path = path,
+                Freezes = question.Freezes,
+            }
+        );
         return await AskAtAnySiteAsync(node, call, cancellationToken);
     }
 

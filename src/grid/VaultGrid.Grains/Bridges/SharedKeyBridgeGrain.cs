@@ -1,11 +1,12 @@
 using Orleans.Concurrency;
+using VaultGrid.Grains.Freezes;
 using VaultGrid.Grains.SharedKeys;
 
 namespace VaultGrid.Grains.Bridges;
 
 /// <summary>Lets calls in to shared keys, as many as the grid can take. On every silo as often as needed.</summary>
 [StatelessWorker, Reentrant]
-internal sealed class SharedKeyBridgeGrain(BridgeAdmission admission, SharedKeyDesk desk) : Grain, ISharedKeyBridgeGrain
+internal sealed class SharedKeyBridgeGrain(BridgeAdmission admission, SharedKeyDesk desk, FreezeView freezes) : Grain, ISharedKeyBridgeGrain
 {
     private const string Door = "shared-keys";
 
@@ -36,10 +37,18 @@ internal sealed class SharedKeyBridgeGrain(BridgeAdmission admission, SharedKeyD
         EnterAsync(() => KeyGrain(key).GetEvidenceAsync(cancellationToken));
 
     public Task<Answer<MessageSignatureReport>> SignAsync(Hash256 key, SignMessage command, CancellationToken cancellationToken) =>
-        EnterAsync(() => KeyGrain(key).SignAsync(command, cancellationToken));
+        EnterAsync(async () =>
+            await freezes.CheckAsync(key, command.Request, []) is { } frozen
+                ? frozen
+                : await KeyGrain(key).SignAsync(command, cancellationToken)
+        );
 
     public Task<Answer<EvaluationsReport>> EvaluateAsync(Hash256 key, EvaluateKey command, CancellationToken cancellationToken) =>
-        EnterAsync(() => KeyGrain(key).EvaluateAsync(command, cancellationToken));
+        EnterAsync(async () =>
+            await freezes.CheckAsync(key, default, [command.Certificate]) is { } frozen
+                ? frozen
+                : await KeyGrain(key).EvaluateAsync(command, cancellationToken)
+        );
 
     public Task<Answer<StatementsReport>> BackupAsync(Hash256 key, BackupSharedKey command, CancellationToken cancellationToken) =>
         EnterAsync(() => KeyGrain(key).BackupAsync(command, cancellationToken));

@@ -48,6 +48,14 @@ internal sealed class KeySafetyGrain(
         );
     }
 
+    // This regular look is also what brings freezes to the holders that were away.
+    private async Task<ImmutableArray<KeySafety>> WithFreezesAsync(ImmutableArray<KeySafety> keys)
+    {
+        var spread = await GrainFactory.GetGrain<IFreezesGrain>(IGridGrain.Key).SpreadAsync(key: null, CancellationToken.None);
+        var freezes = spread.Value!.All.ToLookup(freeze => freeze.Key);
+        return [.. keys.Select(key => freezes.Contains(key.Key) ? key with { Freezes = new([.. freezes[key.Key]]) } : key)];
+    }
+
     // No caller's cancellation may end it for the others.
     private async Task SurveyAsync(bool isFresh)
     {
@@ -58,6 +66,8 @@ internal sealed class KeySafetyGrain(
             kept.State.BackedUp.RemoveAll(IsSettled).Select(noted => noted.Key),
             CancellationToken.None
         );
+
+        found = await WithFreezesAsync(found);
 
         // Enclaves have a new shared key a moment before the catalogue does, so a key that begins as missing must be seen twice.
         var seen = kept.State.Announced.Concat(_last?.Report.Keys ?? []).Select(key => key.Key).ToHashSet();

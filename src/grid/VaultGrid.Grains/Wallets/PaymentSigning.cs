@@ -26,6 +26,9 @@ internal sealed partial class PaymentSigning(
     // What only time cures: a delay of the rules, a limit that is used up. Each try is a line of the audit log.
     private static readonly TimeSpan RefusedPause = TimeSpan.FromMinutes(1);
 
+    // A try of a frozen key reaches no enclave.
+    private static readonly TimeSpan FrozenPause = TimeSpan.FromSeconds(5);
+
     private readonly RequestLocks _locks = new();
 
     /// <summary>
@@ -205,7 +208,9 @@ internal sealed partial class PaymentSigning(
     }
 
     private static bool WasJustRefused(RequestReport? report, DateTimeOffset now) =>
-        report is { Refusal: { } refused } && !refused.ToRefusal().Code.IsRetriable() && now.IsWithin(RefusedPause, report.Changed);
+        report is { Refusal: { } refused } && !refused.ToRefusal().Code.IsRetriable() && now.IsWithin(PauseAfter(refused), report.Changed);
+
+    private static TimeSpan PauseAfter(Refused refused) => refused.ToRefusal().Code == RefusalCode.KeyFrozen ? FrozenPause : RefusedPause;
 
     // Files the transaction's own request, and has it carried out once its approvals may suffice.
     private async Task<Payment> SignOnceApprovedAsync(
@@ -257,7 +262,7 @@ internal sealed partial class PaymentSigning(
         )
             return await CloseAsync(payment, version, done);
         return await (
-            refusal.Code.IsRetriable() || refusal.Code is RefusalCode.PolicyWaiting or RefusalCode.ScreeningWaits
+            refusal.Code.IsRetriable() || refusal.Code is RefusalCode.PolicyWaiting or RefusalCode.ScreeningWaits or RefusalCode.KeyFrozen
                 ? NoteAsync(payment, version, refusal.Detail)
                 : WithdrawAsync(payment, refusal.Detail, cancellationToken)
         );
@@ -271,6 +276,9 @@ internal sealed partial class PaymentSigning(
         CancellationToken cancellationToken
     )
     {
+        // It takes no nonce and begins no delay meanwhile, so it can still be cancelled without a signature.
+        if (await requests.CheckFrozenAsync(RequestOf(version)) is { } frozen)
+            return (frozen.Detail, default);
         if (await requests.FindPolicyAsync(RequestOf(version), cancellationToken) is not { } policy)
             return default;
         var approvers = requests.ApproversOf(approvals);

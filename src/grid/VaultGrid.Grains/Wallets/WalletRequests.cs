@@ -1,10 +1,12 @@
 using VaultGrid.Grains.Approvals;
+using VaultGrid.Grains.Freezes;
 using VaultGrid.Grains.Sites;
 
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>What payments ask of their signing requests.</summary>
 internal sealed class WalletRequests(
+    FreezeView freezes,
     IGrainFactory grains,
     RequestDesk desk,
     RequestReader reader,
@@ -40,4 +42,7 @@ internal sealed class WalletRequests(
         policies.FindAsync(grains, request, cancellationToken);
 
     public bool IsAcrossSites(Request request) => sites.HaveClusterOf(request);
+
+    /// <summary>Refuses while a request's whole key is frozen.</summary>
+    public ValueTask<Refusal?> CheckFrozenAsync(SignRequest request) => freezes.CheckAsync(request.Key, default, []);
 }

@@ -47,7 +47,8 @@ internal static class ParameterDescriptions
             "customer" => ("Only requests of this customer's clusters.", Text("acme")),
             "awaits" => ("Only open requests on which this administrator has yet to decide.", Text("vaultgrid://admin/1")),
             "domain" => ("A Domain's id.", TextForms.SchemaOf<DomainId>()),
-            "first" => ("The size of the earlier log, for a proof of consistency.", Number(0)),
+            "freezes" => ("`true` has the key's freezes stated too.", new OpenApiSchema { Type = JsonSchemaType.Boolean }),
+"first" => ("The size of the earlier log, for a proof of consistency.", Number(0)),
             "key" when NamesKeysByHash(operation) => ("A key hash: that of the key's creation record.", TextForms.SchemaOf<Hash256>()),
             "key" or "name" => ("A key's name.", TextForms.SchemaOf<KeyId>()),
             "limit" => ("The most items on a page; 50 if left out.", Number(1, PageQuery.LimitMax)),
@@ -74,7 +75,7 @@ internal static class ParameterDescriptions
     private static bool NamesKeysByHash(IOperation operation) =>
         operation.Route.QueryNames.Contains("key")
         || ScreeningOperations.Group.Operations.Contains(operation)
-        || operation.Route.Template.Split('/').Any(segment => segment is "shared-keys" or "door");
+        || operation.Route.Template.Split('/').Any(segment => segment is "shared-keys" or "door" or "freezes");
 
     private static OpenApiSchema Text(string? example) =>
         new() { Type = JsonSchemaType.String, Examples = example is null ? null : [example] };

@@ -16,6 +16,7 @@ internal sealed class SafetyInstruments
     private Measurement<int>[] _counts = [];
     private Measurement<int>[] _spares = [];
     private Measurement<int>[] _backups = [];
+    private Measurement<int>[] _freezes = [];
 
     public SafetyInstruments(IMeterFactory meters, TimeProvider time)
     {
@@ -34,6 +35,8 @@ internal sealed class SafetyInstruments
             description: "1 if a key has a tested backup for its policy in force."
         );
 
+        meter.CreateObservableGauge("vaultgrid.safety.freezes", () => _freezes, "{freeze}", "How many freezes of a key are in force.");
+
         // The others keep their values while surveys fail.
         meter.CreateObservableGauge(
             "vaultgrid.safety.age",
@@ -49,11 +52,17 @@ internal sealed class SafetyInstruments
         _counts = [.. States.Select(state => Measure(report.Keys.Count(key => key.State == state), "state", state))];
         _spares = Lowest(report, key => key.State == KeySafety.Missing ? -1 : key.Spare);
         _backups = Lowest(report, key => key.Backup == KeySafety.Tested ? 1 : 0);
+        _freezes = Named(report.Keys.OrderByDescending(CountFreezes), CountFreezes);
     }
 
-    // Shared keys of different clusters may have one name, and the worse of them speaks for it.
+    private static int CountFreezes(KeySafety key) => key.Freezes?.All.Length ?? 0;
+
     private static Measurement<int>[] Lowest(KeySafetyReport report, Func<KeySafety, int> value) =>
-        [.. report.Keys.OrderBy(value).DistinctBy(key => key.Name).Take(MaxNamedKeys).Select(key => Measure(value(key), "key", key.Name))];
+        Named(report.Keys.OrderBy(value), value);
+
+    // Shared keys of different clusters may have one name, and the worse of them speaks for it.
+    private static Measurement<int>[] Named(IEnumerable<KeySafety> worstFirst, Func<KeySafety, int> value) =>
+        [.. worstFirst.DistinctBy(key => key.Name).Take(MaxNamedKeys).Select(key => Measure(value(key), "key", key.Name))];
 
     private static Measurement<int> Measure(int value, string label, string text) =>
         new(value, new KeyValuePair<string, object?>(label, text));

@@ -41,6 +41,14 @@ public static class Approver
         return Sign(statement.ToBytes(), certificate, key);
     }
 
+    /// <summary>Signs a freeze that <see cref="KeyFreeze.Draft"/> made.</summary>
+    public static Outcome<KeyFreeze> Freeze(KeyFreeze draft, RoleCertificate certificate, SigningKey key)
+    {
+        ArgumentNullException.ThrowIfNull(draft);
+        return Sign(draft.Statement(), certificate, key)
+            .Then<KeyFreeze>(signature => draft with { Certificate = certificate.Der, Signature = signature });
+    }
+
     /// <summary>Checks that a certificate is an administrator's, and the key is its own.</summary>
     public static Outcome<Done> CheckSigner(RoleCertificate certificate, SigningKey key)
     {

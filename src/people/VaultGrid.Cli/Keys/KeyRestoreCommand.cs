@@ -81,6 +81,7 @@ internal sealed class KeyRestoreCommand : KeyVerb
             Purpose = terms.Purpose,
             Key = backup.Key,
             Node = node.Index,
+            Freezes = await KnownFreezes.OfKeyAsync(run, node.Cluster, backup.Key),
             Backup = backup.Hash(),
         };
         return _request.Write(run, request, new RestoreDocument(box.Statement, pieces).ToBytes());
@@ -102,6 +103,7 @@ internal sealed class KeyRestoreCommand : KeyVerb
             Purpose = terms.Purpose,
             Key = backup.Certified.Version.Key,
             Node = backup.Node,
+            Freezes = await KnownFreezes.OfKeyAsync(run, cluster, backup.Certified.Version.Key),
             Backup = backup.Hash(),
             Replaces = backup.Certified.Version.Hash(),
         };

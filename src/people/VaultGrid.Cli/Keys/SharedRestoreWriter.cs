@@ -49,6 +49,7 @@ internal sealed class SharedRestoreWriter(
             Backup = backup.Version.Hash(),
             Content = content.Content(),
             Witness = witness.Read(run, evidence, backup.Shares[0].File.Backup),
+            Freezes = await KnownFreezes.OfKeyAsync(run, cluster, backup.Version.Key),
             Holders = holders,
             Devices = NamedDevices.Of(holders.Nodes.Select(node => devices[node])),
             Dealers = [.. dealers.Select(dealer => dealer.Node)],

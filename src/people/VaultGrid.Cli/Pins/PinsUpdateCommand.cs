@@ -20,6 +20,7 @@ internal sealed class PinsUpdateCommand()
             {
                 var stated = await verifier.VerifyKeyAsync(cluster, key.KeyId, key, run.Cancellation);
                 _ = stated.OrEnd($"{cluster}/{key.KeyId}");
+                await KnownFreezes.FollowAsync(run, cluster, key.Key, key.PolicyDocument);
             }
         }
 

@@ -1,3 +1,4 @@
+using VaultGrid.Cli.Keys;
 using VaultGrid.Client;
 
 namespace VaultGrid.Cli.Requests;
@@ -21,7 +22,10 @@ internal abstract class NodeRequestCommand(string name, string description, stri
         var node = run.Get(_node);
         var terms = await _request.ReadAsync(run);
         var state = run.Get(_state) ?? await AskAsync(run, node);
-        return _request.Write(run, Make(terms, node, await AdminsInForce.HashAsync(run, _admins, node.Cluster), state), document: null);
+        var request = Make(terms, node, await AdminsInForce.HashAsync(run, _admins, node.Cluster), state);
+        if (request is RestoreNodeRequest)
+            request = request with { Freezes = await KnownFreezes.OfClusterAsync(run, node.Cluster) };
+        return _request.Write(run, request, document: null);
     }
 
     private async Task<Hash256> AskAsync(Invocation run, NodeId node)

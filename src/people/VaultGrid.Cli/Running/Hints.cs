@@ -149,6 +149,8 @@ internal static class Hints
             RefusalCode.ChainUnknown => "check the name against the chains and tokens in the settings (docs/chains.md)",
             RefusalCode.PolicyWaiting =>
                 "have it carried out again then: the approvals stay good until the request expires ('vaultgrid request show'); one that expires before has to be made anew, with a longer --expires",
+            RefusalCode.KeyFrozen =>
+                "'vaultgrid key show' says who froze it and why; 'vaultgrid key unfreeze' writes the request to lift it",
             RefusalCode.ScreeningWaits =>
                 "check that the screener runs ('vaultgrid wallet screening list' shows what waits), then ask again",
             RefusalCode.ScreeningRefused => "settle it with whoever runs the screener; a new request is screened anew",

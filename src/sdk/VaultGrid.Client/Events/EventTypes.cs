@@ -117,6 +117,12 @@ public static class EventTypes
     /// <summary>A key was deleted, or has left this grid. The event has its last announced state.</summary>
     public const string KeyRemoved = "key.removed";
 
+    /// <summary>An administrator has frozen a key, or a client's permits for it.</summary>
+    public const string KeyFrozen = "key.frozen";
+
+    /// <summary>A key's quorum has lifted a freeze. The event has those that stay.</summary>
+    public const string KeyUnfrozen = "key.unfrozen";
+
     /// <summary>All types. A filter that names another is refused, since it would silently match nothing.</summary>
     public static IReadOnlyList<string> All { get; } =
     [
@@ -158,5 +164,7 @@ public static class EventTypes
         KeyAtRisk,
         KeyMissing,
         KeyRemoved,
+        KeyFrozen,
+        KeyUnfrozen,
     ];
 }

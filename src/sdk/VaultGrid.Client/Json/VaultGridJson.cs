@@ -47,6 +47,8 @@ namespace VaultGrid.Client.Json;
 [JsonSerializable(typeof(RequestSubmission))]
 [JsonSerializable(typeof(RequestApproval))]
 [JsonSerializable(typeof(RequestRejection))]
+[JsonSerializable(typeof(FreezeSubmission))]
+[JsonSerializable(typeof(KeyFreezes))]
 [JsonSerializable(typeof(SignedComparison))]
 [JsonSerializable(typeof(ApprovedSubmission))]
 [JsonSerializable(typeof(RequestStatus))]

@@ -44,6 +44,9 @@ public sealed record KeySafetyStatus
 
     /// <summary>What to do about the backup. Left out where it is tested.</summary>
     public string? BackupRemedy { get; init; }
+
+    /// <summary>Its freezes in force. Left out where there are none.</summary>
+    public IReadOnlyList<FreezeStatus>? Freezes { get; init; }
 }
 
 /// <summary>The values of <see cref="KeySafetyStatus.State"/>.</summary>

@@ -30,6 +30,7 @@ internal static class OperationTable
         BatchOperations.Group,
         ReconciliationOperations.Group,
         ExpiryOperations.Group,
+        FreezeOperations.Group,
         SafetyOperations.Group,
     ];
 

@@ -21,6 +21,9 @@ public sealed partial record PinSet
     /// <summary>The wallet's accounts, by name.</summary>
     public required IReadOnlyList<AccountPin> Accounts { get; init; }
 
+    /// <summary>The freezes that a restore must keep, as <see cref="KeyFreeze.ToString"/> writes them; null for none.</summary>
+    public IReadOnlyList<string>? Freezes { get; init; }
+
     /// <summary>Pins that have seen nothing yet.</summary>
     /// <param name="firstAdmins">The hash of the first administrators' policy, from a source that you trust.</param>
     public static PinSet Of(Hash256 firstAdmins) =>

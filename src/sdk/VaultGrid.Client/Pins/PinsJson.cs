@@ -56,6 +56,7 @@ internal sealed partial class PinsJson : JsonSerializerContext
         && HasNoNull(pins.Clusters)
         && pins.Clusters.All(cluster => HasNoNull(cluster.Devices) && HasNoNull(cluster.Keys) && IsDemand(cluster.Tee))
         && IsDemand(pins.Tee)
+        && (pins.Freezes ?? []).All(text => KeyFreeze.TryParse(text, out _))
         && pins.Clusters.DistinctBy(cluster => cluster.Cluster).Count() == pins.Clusters.Count;
 
     private static bool IsDemand(IReadOnlyList<string>? clauses) =>

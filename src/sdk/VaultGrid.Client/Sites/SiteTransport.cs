@@ -14,6 +14,7 @@ internal sealed record SiteTransport(GridSites Sites, RestTransport Home, IReadO
     [
         .. SharedKeyOperations.Group.Operations,
         .. StatementOperations.Group.Operations,
+        .. FreezeOperations.Group.Operations,
         AuthorityOperations.GetAuthorities,
         GridOperations.GetGrid,
         AuditOperations.AttestNode,

@@ -32,6 +32,9 @@ public static class PolicySummary
                 permission.ToString()
             ))
         );
+        lines.AddRange(
+            policy.Lifts.Since(FreezeLifts.None).Select(mark => new SummaryLine("lifts", $"freeze {mark.Round + 1} of {mark.Subject}"))
+        );
         if (policy.Refresh is { } refresh)
             lines.Add(new SummaryLine("refreshed every", refresh.ToString("c", CultureInfo.InvariantCulture)));
         if (policy.Rules is { } rules)

@@ -29,8 +29,12 @@ public static class RequestSummary
             return refusal;
         if (!Describe(request, document, names).Is(out var lines, out refusal))
             return refusal;
+        lines = lines.AddRange(request.Freezes.All.Select(KeptFreeze));
         return match == DocumentMatch.Unchecked ? lines.Add(new SummaryLine(SummaryLine.WarningLabel, UncheckedWarning)) : lines;
     }
+
+    private static SummaryLine KeptFreeze(KeyFreeze freeze) =>
+        new("stays frozen", $"{freeze.Mark.Subject} ({freeze.Key}), unless its policy has lifted that: {freeze.Reason}");
 
     // A document that no line is made of may be left out, and one that the request doesn't name is not looked at.
     private static Outcome<DocumentMatch> Match(Request request, byte[] document, IPackageReader? packages) =>

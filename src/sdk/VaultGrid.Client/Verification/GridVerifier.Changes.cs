@@ -55,6 +55,33 @@ public sealed partial class GridVerifier
         return answers.Judge(change) with { Removed = removed };
     }
 
+    /// <summary>Asks each holder for its receipt of a freeze. The freeze goes into the pins, so that a restore keeps it.</summary>
+    /// <param name="freeze">Your own copy of the signed freeze.</param>
+    /// <param name="clusters">The clusters that hold the key.</param>
+    /// <param name="cancellationToken">Gives up waiting.</param>
+    public async Task<FreezeReceipts> ConfirmFreezeAsync(
+        KeyFreeze freeze,
+        IEnumerable<ClusterId> clusters,
+        CancellationToken cancellationToken
+    )
+    {
+        ArgumentNullException.ThrowIfNull(freeze);
+        Pins.Update(pins => pins.WithFreezes(FreezeSet.Of([.. pins.KnownFreezes().All, freeze])));
+
+        var question = new Question(Pins.Current, freeze.Key) { Freezes = true };
+        var answers = new MemberAnswers();
+        foreach (var cluster in clusters.Distinct())
+        {
+            var read = await _members.ReadChainsAsync(cluster, cancellationToken).ConfigureAwait(false);
+            var failure = read.Refusal
+                ?? await answers.AskAllAsync(_members, read.Value, question, cancellationToken).ConfigureAwait(false);
+            if (failure is not null)
+                answers.AddSilent(cluster, question.Pins, failure);
+        }
+
+        return answers.Judge(freeze.Mark);
+    }
+
     /// <summary>Confirms that each member has these revocation lists, or newer ones.</summary>
     /// <param name="bundle">The bundle that was published.</param>
     /// <param name="clusters">The clusters that the grid reports. Those that the pins have of the same site are asked too.</param>

@@ -51,6 +51,9 @@ internal sealed class MemberAnswers
             _answers.Add((node, why));
     }
 
+    public FreezeReceipts Judge(FreezeMark freeze) =>
+        FreezeReceipts.Of(freeze, _answers.Select(each => (each.Node, each.Answer.Then<StateStatement>(member => member.State))));
+
     public ChangeConfirmation Judge(ExpectedChange change)
     {
         // Members that hold no share of a shared key have nothing to change. Its holders do, and so does whoever says to be one.

@@ -79,7 +79,12 @@ internal sealed class MemberQueries(IVaultGrid grid, GridPins pins, KnownAuthori
         CancellationToken cancellationToken
     )
     {
-        var query = new StateQuery(RandomNumberGenerator.GetBytes(32)) { Key = question.Key, Path = question.Path };
+        var query = new StateQuery(RandomNumberGenerator.GetBytes(32))
+        {
+            Key = question.Key,
+            Path = question.Path,
+            Freezes = question.Freezes,
+        };
         if (!(await grid.GetNodeStateAsync(node, query, cancellationToken).ConfigureAwait(false)).Is(out var signed, out var refusal))
             return refusal;
         if (!MemberStatement.Verify(signed, node, query, chains, question.Pins).Is(out var statement, out refusal))
@@ -211,4 +216,7 @@ internal sealed record Question(PinSet Pins, Hash256? Key = null, DerivationPath
 {
     /// <summary>True to confirm a change of the Root: the members' certificates may have ended with the old one.</summary>
     public bool IgnoresRevocation { get; init; }
+
+    /// <summary>True to have the key's freezes stated.</summary>
+    public bool Freezes { get; init; }
 }

@@ -158,6 +158,7 @@ public sealed class OwnCallPayer
         if (
             signed.Refusal?.Code
                 is RefusalCode.PolicyRules
+                    or RefusalCode.KeyFrozen
                     or RefusalCode.ScreeningRefused
                     or RefusalCode.CallDenied
                     or RefusalCode.WalletSignature

@@ -49,6 +49,10 @@ internal sealed class ImportGate(RequestCheck requests, ListedApprovals listed)
         if (!MovableAccounts.Check(key.Birth.Kind, policy, request.Path).Is(out _, out refusal))
             return refusal;
 
+        // The new key would sign for the same addresses.
+        if (state.FreezesOf(key.Hash).Forbids([]) is { } frozen)
+            return frozen;
+
         var name = key.Birth.KeyId;
         var clusters = key.Material.Clusters?.All ?? [state.Node.Cluster];
         if (!clusters.All(request.IsFor))

@@ -1,4 +1,5 @@
 using VaultGrid.Grains.Custodies;
+using VaultGrid.Grains.Freezes;
 
 namespace VaultGrid.Grains.Approvals;
 
@@ -7,6 +8,7 @@ internal sealed class RequestAttempts(
     RequestExecutors executors,
     RequestScreening screening,
     SiteTallies siteTallies,
+    FreezeView freezes,
     ApprovalScreen screen
 )
 {
@@ -25,6 +27,10 @@ internal sealed class RequestAttempts(
 
     private async Task<Attempt> ExecuteAsync(StoredRequest stored, ApprovedRequest approved, CancellationToken cancellationToken)
     {
+        var certificates = approved.Approvals.Select(approval => approval.Certificate);
+        if (approved.Request is SignRequest sign && await freezes.CheckAsync(sign.Key, approved.Report.Request, certificates) is { } frozen)
+            return new Attempt(frozen, []);
+
         var executor = await executors.ForAsync(approved.Request, cancellationToken);
         if (executor.NeedsSiteQuorums && await CheckSitesAsync(stored.Document, approved.Approvals, cancellationToken) is { } lacking)
             return lacking;

@@ -1,4 +1,5 @@
 using VaultGrid.Grains.Custodies;
+using VaultGrid.Grains.Freezes;
 
 namespace VaultGrid.Grains.Approvals;
 
@@ -8,6 +9,7 @@ internal sealed partial class RequestExecution(
     RequestAttempts attempts,
     IndirectSigning indirect,
     SessionJournals journals,
+    FreezeView freezes,
     ApprovalScreen screen,
     ApprovalInstruments instruments,
     TimeProvider time,
@@ -79,6 +81,8 @@ internal sealed partial class RequestExecution(
         await SaveDoneAsync(stored, report, carried, stored.Approvals);
         if (RequestExecutors.NeedsSynchronisation(stored.Request))
             await SynchroniseAsync(stored, cancellationToken);
+        if (stored.Request is not SignRequest)
+            await freezes.FollowAsync(stored.Request);
         return stored.Report!;
     }
 

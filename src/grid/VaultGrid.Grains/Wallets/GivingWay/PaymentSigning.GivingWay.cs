@@ -86,7 +86,7 @@ internal sealed partial class PaymentSigning
         var (grain, submission) = (requests.GrainOf(probe.RequestId!.Value), SubmissionOf(payment, probe));
         var refusal = (await grain.ExecuteApprovedAsync(new ExecuteRequest(submission, approvals), cancellationToken)).Refusal?.ToRefusal();
         await grain.WithdrawAsync(submission, "it only began a delay", cancellationToken);
-        if (refusal is { Code: not RefusalCode.PolicyWaiting } && refusal.Code.IsRetriable())
+        if (refusal is { Code: not RefusalCode.PolicyWaiting } && (refusal.Code.IsRetriable() || refusal.Code == RefusalCode.KeyFrozen))
             return refusal;
 
         var end = time.GetUtcNow() + (refusal?.Code == RefusalCode.PolicyWaiting ? delay + DelayMargin : TimeSpan.Zero);

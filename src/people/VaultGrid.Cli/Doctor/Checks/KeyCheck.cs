@@ -1,4 +1,5 @@
 using VaultGrid.Cli.Hsm;
+using VaultGrid.Cli.Keys;
 using VaultGrid.Client;
 
 namespace VaultGrid.Cli.Doctor.Checks;
@@ -11,6 +12,7 @@ internal static class KeyCheck
     public static IEnumerable<Finding> Examine(SiteSurvey site) =>
         [
             .. site.EachKeySafety(Missing),
+            .. site.EachKeySafety(Frozen),
             .. site.Clusters.SelectMany(cluster => Copies(site, cluster)),
             .. site.EachSharedKey(key => site.IsMissing(key.Key) ? [] : Shares(key)),
             .. site.EachLineage(Domains),
@@ -18,6 +20,15 @@ internal static class KeyCheck
 
     private static Finding? Missing(string subject, KeySafetyStatus key) =>
         key is { State: KeySafetyStates.Missing, HoldersRemedy: { } remedy } ? Finding.Failed(subject, key.HoldersSummary, remedy) : null;
+
+    private static Finding? Frozen(string subject, KeySafetyStatus key) =>
+        key.Freezes is { } freezes
+            ? Finding.Warning(
+                subject,
+                $"frozen: {string.Join("; ", freezes.Select(KnownFreezes.Describe))}",
+                "once the cause is mended, have the quorum approve 'vaultgrid key unfreeze' (docs/disasters.md)"
+            )
+            : null;
 
     private static IEnumerable<Finding> Copies(SiteSurvey site, ClusterSurvey cluster) => Finding.Of(cluster.Name, cluster.Status, status =>
         {

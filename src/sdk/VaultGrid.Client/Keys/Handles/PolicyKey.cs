@@ -167,7 +167,11 @@ internal abstract class PolicyKey(GridCaller caller, PolicyKeyState opened) : Ke
         if (
             executed.Refusal is
             {
-                Code: RefusalCode.ApprovalQuorum or RefusalCode.PolicyWaiting or RefusalCode.PolicyRules or RefusalCode.ScreeningWaits
+                Code: RefusalCode.ApprovalQuorum
+                    or RefusalCode.PolicyWaiting
+                    or RefusalCode.PolicyRules
+                    or RefusalCode.ScreeningWaits
+                    or RefusalCode.KeyFrozen
             } reason
         )
             return Awaiting(document, filed.Approvals, reason);

@@ -172,6 +172,11 @@ internal static class Queries
             "path",
             query => query.Path?.ToString(),
             (query, text) => DerivationPath.Parse(text).Then<StateQuery>(path => query with { Path = path })
+        )
+        .WithOptional(
+            "freezes",
+            query => query.Freezes ? "true" : null,
+            (query, text) => text is "true" or "false" ? query with { Freezes = text == "true" } : Invalid("freezes is true or false")
         );
 
     public static Parameters<T> Paged<T>(T firstPage)

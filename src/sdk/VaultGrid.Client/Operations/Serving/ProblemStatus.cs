@@ -56,8 +56,7 @@ internal static class ProblemStatus
             RefusalCode.ChainUnavailable or RefusalCode.ChainDisputed => HttpStatusCode.ServiceUnavailable,
 
             RefusalCode.DpkUnknown => HttpStatusCode.NotFound,
-            RefusalCode.DpkRevoked or RefusalCode.DpkTaken or RefusalCode.DpkReplaced or RefusalCode.DpkReplayed =>
-                HttpStatusCode.Conflict,
+            RefusalCode.DpkRevoked or RefusalCode.DpkTaken or RefusalCode.DpkReplaced or RefusalCode.DpkReplayed => HttpStatusCode.Conflict,
             RefusalCode.DpkForged or RefusalCode.DpkExpired or RefusalCode.DpkUnpaid or RefusalCode.DpkControl or RefusalCode.DpkGateway =>
                 HttpStatusCode.Forbidden,
             RefusalCode.DpkHandshake or RefusalCode.DpkUnreachable => HttpStatusCode.BadGateway,
@@ -72,6 +71,7 @@ internal static class ProblemStatus
             or RefusalCode.PolicySuperseded
             or RefusalCode.PolicyWaiting
             or RefusalCode.ScreeningWaits
+            or RefusalCode.KeyFrozen
             or RefusalCode.ScreeningRefused
             or RefusalCode.StateStale
             or RefusalCode.StateConflict

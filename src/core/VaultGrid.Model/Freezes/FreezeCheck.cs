@@ -1,0 +1,68 @@
+using VaultGrid.Model.Certificates;
+
+namespace VaultGrid.Model;
+
+/// <summary>Decides whether a freeze counts under a policy, by the keys that the policy lists: no CA, list or clock has a say.</summary>
+public static class FreezeCheck
+{
+    /// <summary>Checks form, client, round, the signer's listing and the signature.</summary>
+    /// <returns>The signer's certificate. Its chain is the caller's to check, if it wants to.</returns>
+    public static Outcome<RoleCertificate> Under(KeyPolicy policy, KeyFreeze freeze)
+    {
+        ArgumentNullException.ThrowIfNull(policy);
+        ArgumentNullException.ThrowIfNull(freeze);
+        if (!Terms(freeze, policy).Then(_ => RoleCertificate.Parse(freeze.Certificate.Span)).Is(out var signer, out var refusal))
+            return refusal;
+        if (!policy.Lists(PolicyAdmin.Of(signer)))
+            return new Refusal(RefusalCode.ApprovalStranger, $"{signer.Identity} with this key is no administrator of '{policy.KeyId}'");
+        return IsSigned(freeze, signer, policy)
+            ? signer
+            : new Refusal(RefusalCode.ApprovalInvalid, $"the signature of {signer.Identity} is not over this freeze");
+    }
+
+    /// <summary>Checks what needs no policy; <c>approval.malformed</c>.</summary>
+    public static Outcome<Done> Form(KeyFreeze freeze)
+    {
+        ArgumentNullException.ThrowIfNull(freeze);
+        if (Rejection.CheckReason(freeze.Reason).Refusal is not null)
+            return Malformed($"reason must be one line of 1 to {Rejection.ReasonLimit} visible characters");
+        if (!FreezeMark.IsClient(freeze.Mark.Client))
+            return Malformed("client must be a name, such as 'payouts'");
+        return freeze.Certificate.Length <= Approval.CertificateLimit && freeze.Signature.Length <= Approval.SignatureLimit
+            ? default(Done)
+            : Malformed("certificate or signature is too long");
+    }
+
+    internal static Outcome<Done> Terms(KeyFreeze freeze, KeyPolicy policy)
+    {
+        if (!Form(freeze).Is(out _, out var refusal))
+            return refusal;
+        if (freeze.Mark.Client is { } client && ClientsOf(policy) is var permitted && !permitted.Contains(client))
+            return new Refusal(
+                RefusalCode.ResourceUnknown,
+                $"'{policy.KeyId}' has no client '{client}' to freeze; it permits {string.Join(", ", permitted.DefaultIfEmpty("none"))}"
+            );
+        if (policy.Lifts.Contains(freeze.Mark))
+            return new Refusal(RefusalCode.StateConflict, $"this freeze of '{policy.KeyId}' was lifted: sign a new one");
+        return freeze.Mark == policy.Lifts.Next(freeze.Mark.Client)
+            ? default(Done)
+            : new Refusal(
+                RefusalCode.StateStale,
+                $"the freeze follows a lift that policy {policy.Number} of '{policy.KeyId}' doesn't have"
+            );
+    }
+
+    private static List<string> ClientsOf(KeyPolicy policy) =>
+        [.. policy.Permissions.Select(grant => CertificateIdentity.Parse(grant.Identity).Value.Name)];
+
+    // A passkey needs no own key beside it: a freeze signs nothing.
+    private static bool IsSigned(KeyFreeze freeze, RoleCertificate signer, KeyPolicy policy)
+    {
+        var statement = freeze.Statement();
+        if (policy.Passkeys?.Find(PolicyAdmin.Of(signer)) is not { } passkey)
+            return AdminSignature.Verifies(policy, signer, statement, freeze.Signature.Span);
+        return PasskeyAssertion.Fault(freeze.Signature.Span, statement, passkey.Origin, signer.Key, policy.Passkeys.IsDeviceBound) is null;
+    }
+
+    private static Refusal Malformed(string why) => new(RefusalCode.ApprovalMalformed, $"a freeze's {why}");
+}

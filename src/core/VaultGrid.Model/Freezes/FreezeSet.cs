@@ -1,0 +1,99 @@
+using System.Collections.Immutable;
+using VaultGrid.Model.Json;
+using VaultGrid.Model.Wire;
+
+namespace VaultGrid.Model;
+
+/// <summary>Freezes, at most one for each key and for each of its clients. Immutable, and equal by content.</summary>
+public sealed record FreezeSet
+{
+    // Leaves room in a request of 64 KiB, and in a ceremony's message of 80.
+    private const int MaxCarriedCharacters = 48 * 1024;
+    private const string Member = "freezes";
+
+    private FreezeSet(ImmutableArray<KeyFreeze> all) => All = all;
+
+    /// <summary>No freezes.</summary>
+    public static FreezeSet None { get; } = Of([]);
+
+    /// <summary>Those of whole keys first.</summary>
+    public ImmutableArray<KeyFreeze> All { get; }
+
+    /// <summary>True where there are none.</summary>
+    public bool IsEmpty => All.IsEmpty;
+
+    /// <summary>Keeps the freeze of the latest round; of several in that round, the first.</summary>
+    public static FreezeSet Of(IEnumerable<KeyFreeze> freezes) =>
+        new(
+            freezes
+                .GroupBy(freeze => (freeze.Key, freeze.Mark.Client), (_, same) => same.MaxBy(freeze => freeze.Mark.Round)!)
+                .OrderBy(freeze => freeze.Mark.Client, StringComparer.Ordinal)
+                .ThenBy(freeze => freeze.Key.ToString(), StringComparer.Ordinal)
+                .ToImmutableArray()
+        );
+
+    /// <summary>Those that meet a condition.</summary>
+    public FreezeSet Where(Func<KeyFreeze, bool> isWanted) => All.All(isWanted) ? this : new(All.Where(isWanted).ToImmutableArray());
+
+    /// <summary>Those of one key.</summary>
+    public FreezeSet OfKey(Hash256 key) => Where(freeze => freeze.Key == key);
+
+    /// <summary>Those of one key that its policy has not lifted.</summary>
+    public FreezeSet InForce(Hash256 key, KeyPolicy policy) => Where(freeze => freeze.Key == key && !policy.Lifts.Contains(freeze.Mark));
+
+    /// <summary>These without the freezes of one key that its policy has lifted.</summary>
+    public FreezeSet WithoutLifted(Hash256 key, KeyPolicy policy) =>
+        Where(freeze => freeze.Key != key || !policy.Lifts.Contains(freeze.Mark));
+
+    /// <summary>Refuses a use that any of them forbids; <c>key.frozen</c>.</summary>
+    /// <param name="clients">The names of the clients on whose word the key would be used.</param>
+    public Refusal? Forbids(IEnumerable<string> clients) =>
+        All.FirstOrDefault(freeze => freeze.Mark.Client is not { } client || clients.Contains(client)) is { } stop
+            ? new Refusal(RefusalCode.KeyFrozen, $"{stop.Mark.Subject} is frozen until the key's quorum lifts that")
+            : null;
+
+    /// <summary>As many as a request or a message can carry, which is about 40. Too many must not stop a restore.</summary>
+    public FreezeSet Fitting()
+    {
+        var length = 0;
+        return new(All.TakeWhile(freeze => (length += freeze.ToString().Length) <= MaxCarriedCharacters).ToImmutableArray());
+    }
+
+    /// <summary>Writes them in VaultGrid's binary encoding.</summary>
+    public static void Write(WireWriter writer, FreezeSet freezes)
+    {
+        ArgumentNullException.ThrowIfNull(writer);
+        ArgumentNullException.ThrowIfNull(freezes);
+        writer.List(freezes.All, KeyFreeze.Write);
+    }
+
+    /// <summary>Reads what <see cref="Write"/> wrote.</summary>
+    public static FreezeSet Read(ref WireReader reader) => Of(reader.List(int.MaxValue, KeyFreeze.Read));
+
+    /// <summary>Equal by content.</summary>
+    public bool Equals(FreezeSet? other) => other is not null && All.SequenceEqual(other.All);
+
+    /// <inheritdoc/>
+    public override int GetHashCode() => All.Length;
+
+    /// <summary>True for a freeze that a request may name: enclaves take it unverified, so a lift must reach it.</summary>
+    public static bool MayBeRequested(KeyFreeze freeze) =>
+        FreezeCheck.Form(freeze).Refusal is null && freeze.Mark.Round <= FreezeLifts.MaxStep;
+
+    internal void AddTo(CanonicalWriter writer)
+    {
+        if (!IsEmpty)
+            writer.AddAll(Member, All);
+    }
+
+    internal static FreezeSet Take(DocumentReader reader)
+    {
+        if (!reader.Has(Member))
+            return None;
+        var listed = reader.All<KeyFreeze>(Member, KeyFreeze.TryParse, int.MaxValue);
+        var freezes = Of(listed.Where(MayBeRequested));
+        if (freezes.IsEmpty || !freezes.All.SequenceEqual(listed))
+            reader.Fail($"member '{Member}' is not empty, and has freezes that can be lifted, in their order, each once");
+        return freezes;
+    }
+}

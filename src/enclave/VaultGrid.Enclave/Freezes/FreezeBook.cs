@@ -1,0 +1,57 @@
+namespace VaultGrid.Enclave;
+
+/// <summary>
+/// The freezes as the sealed store keeps them (Enclave/SPEC.md, "Freezes"). A lift doesn't change the book: the key's policy says which of
+/// them are in force.
+/// </summary>
+internal sealed class FreezeBook(FreezeSet stored) : IVersionedSection
+{
+    public static readonly FreezeBook None = new(FreezeSet.None);
+
+    public FreezeSet Stored => stored;
+
+    public bool IsEmpty => stored.IsEmpty;
+
+    StoreSections.Versioned IVersionedSection.Number => StoreSections.Versioned.Freezes;
+
+    ReadOnlyMemory<byte> IModuleSection.Encode()
+    {
+        var writer = new WireWriter();
+        if (!IsEmpty)
+            FreezeSet.Write(writer, stored);
+        return writer.ToArray();
+    }
+
+    Outcome<VaultState> IVersionedSection.Load(VaultState state, ReadOnlySpan<byte> bytes, StoredSecrets secrets)
+    {
+        if (bytes.IsEmpty)
+            return state;
+        var reader = new WireReader(bytes);
+        var read = new FreezeBook(FreezeSet.Read(ref reader));
+        return reader.End("the store's freezes", out var refusal, RefusalCode.StoreTampered) ? state.With(read) : refusal;
+    }
+}
+
+/// <summary>Adds this section to <see cref="VaultState"/>.</summary>
+internal static class FreezeBookAccess
+{
+    extension(VaultState state)
+    {
+        /// <summary>All that are stored, lifted ones too.</summary>
+        public FreezeSet Freezes => state.Versioned.Get<FreezeBook>().Stored;
+
+        /// <summary>Those of a key that are in force. A new holder stores them before it has the key.</summary>
+        public FreezeSet FreezesOf(Hash256 key)
+        {
+            var stored = state.Freezes.OfKey(key);
+            return !stored.IsEmpty && state.Keys.Find(key).Is(out var held, out _) ? stored.InForce(key, held.Policies.Current) : stored;
+        }
+
+        /// <summary>The state with more freezes, which the caller has reason to believe; the same object if none is new.</summary>
+        public VaultState WithFreezes(FreezeSet more)
+        {
+            var next = FreezeSet.Of([.. state.Freezes.All, .. more.All]);
+            return next == state.Freezes ? state : state.With(new FreezeBook(next));
+        }
+    }
+}

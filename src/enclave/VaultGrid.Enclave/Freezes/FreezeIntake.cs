@@ -1,0 +1,37 @@
+namespace VaultGrid.Enclave;
+
+/// <summary>Verifies and stores a freeze that a silo or another holder brings (Enclave/SPEC.md, "Freezes").</summary>
+internal static class FreezeIntake
+{
+    /// <summary>The step that stores it; none where it is here already.</summary>
+    public static Outcome<Step<Done>> Take(KeyFreeze freeze, PolicyChain policies, VaultState state)
+    {
+        var kept = state.Freezes.InForce(freeze.Key, policies.Current).All.FirstOrDefault(one => one.Mark == freeze.Mark);
+
+        // One that can't be verified any more gives way to one that can, so that new holders take it.
+        if (kept is not null && (kept == freeze || Check(kept, policies) is null))
+            return new Step<Done>(state, default);
+        if (Check(freeze, policies) is { } refusal)
+            return refusal;
+
+        var next = FreezeSet.Of([freeze, .. state.Freezes.All]);
+        return new Step<Done>(state.With(new FreezeBook(next)), default, Note: NoteOf(freeze));
+    }
+
+    // Any policy since the last lift will do: a holder that was away must take a freeze whose signer has been removed since.
+    private static Refusal? Check(KeyFreeze freeze, PolicyChain policies)
+    {
+        var refusal = FreezeCheck.Under(policies.Current, freeze).Refusal;
+        if (refusal is null || policies.Current.Lifts.Contains(freeze.Mark))
+            return refusal;
+        return policies.All.Any(earlier => FreezeCheck.Under(earlier, freeze).Refusal is null) ? null : refusal;
+    }
+
+    private static AuditNote NoteOf(KeyFreeze freeze) =>
+        new(AuditActions.Freeze)
+        {
+            Key = freeze.Key,
+            Approvals = [Hash256.Sha256(freeze.Certificate.Span)],
+            Subject = $"{freeze.Mark.Subject}: {freeze.Reason}",
+        };
+}

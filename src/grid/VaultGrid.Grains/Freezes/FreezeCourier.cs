@@ -1,0 +1,72 @@
+using Microsoft.Extensions.Options;
+using VaultGrid.Enclave.Contracts;
+using VaultGrid.Grains.Clusters.Synchronisation;
+using VaultGrid.Grains.SharedKeys;
+using VaultGrid.Grains.Sites;
+
+namespace VaultGrid.Grains.Freezes;
+
+/// <summary>Carries freezes to and from enclaves, all at once. A node that hangs holds up no other.</summary>
+internal sealed class FreezeCourier(
+    IGrainFactory grains,
+    MemberList members,
+    OtherSites sites,
+    IOptions<GridGrainOptions> options,
+    TimeProvider time
+)
+{
+    /// <summary>The freezes that this grid's nodes have, once for each node.</summary>
+    public async Task<List<(ClusterId Cluster, KeyFreeze Freeze)>> CollectAsync()
+    {
+        var attached = await grains.GetGrain<IGridGrain>(IGridGrain.Key).GetNodesAsync(CancellationToken.None);
+        var clusters = await Task.WhenAll(attached.Nodes.Select(node => node.Cluster).Distinct().Select(ReportsAsync));
+        var nodes = clusters
+            .SelectMany(reports => reports)
+            .Where(report => report.Phase != NodeReport.Detached)
+            .Select(report => report.Node)
+            .ToList();
+        var answers = await Task.WhenAll(nodes.Select(node => AskAsync(node, new FreezesCall(), options.Value.StatusTimeout)));
+        return
+        [
+            .. nodes
+                .Zip(answers)
+                .Where(told => told.Second.Refusal is null)
+                .SelectMany(told => told.Second.Value.All, (told, freeze) => (told.First.Cluster, freeze)),
+        ];
+    }
+
+    /// <summary>Who must have a key's freezes, and how many of them may lie.</summary>
+    public async Task<(ImmutableArray<NodeId> Nodes, int Faulty)> HoldersAsync(Hash256 key, ClusterId cluster)
+    {
+        var shared = await grains.GetGrain<ISharedKeyGrain>(key.ToString()).GetKnownAsync(CancellationToken.None);
+        if (shared.ToOutcome().Then(report => EnclaveDocuments.Certified(report.Certified.Span)).Is(out var certified, out _))
+            return ([.. certified.Version.Holders.Select(holder => holder.Node)], certified.Version.Faulty);
+
+        var found = await grains.GetGrain<IClusterBridgeGrain>(cluster.ToString()).FindKeyAsync(key, CancellationToken.None);
+        var nodes = new List<NodeId>();
+        foreach (var holding in found.Value?.Threshold?.Clusters ?? [cluster])
+            nodes.AddRange((await members.AmongAsync(await ReportsAsync(holding), CancellationToken.None)).Select(member => member.Node));
+        return ([.. nodes], 0);
+    }
+
+    /// <summary>Brings a freeze to holders, and answers those that store it.</summary>
+    public async Task<ImmutableArray<NodeId>> BringAsync(KeyFreeze freeze, ImmutableArray<NodeId> holders)
+    {
+        // A holder needs a round to its witnesses too.
+        var answers = await Task.WhenAll(holders.Select(node => AskAsync(node, new FreezeCall(freeze), 2 * options.Value.StatusTimeout)));
+        return [.. holders.Where((_, place) => answers[place].Refusal is null)];
+    }
+
+    private async Task<ImmutableArray<NodeReport>> ReportsAsync(ClusterId cluster) =>
+        (await grains.GetGrain<IClusterGrain>(cluster.ToString()).GetNodesAsync(CancellationToken.None)).Nodes;
+
+    // The call isn't cancelled: a slow holder must still get its freeze.
+    private async Task<Outcome<T>> AskAsync<T>(NodeId node, EnclaveCall<T> call, TimeSpan patience)
+        where T : notnull
+    {
+        var asking = sites.Enclave(grains, node).AskAsync(call, CancellationToken.None);
+        return await asking.EndsWithinAsync(patience, time, CancellationToken.None)
+            ? await asking
+            : new Refusal(RefusalCode.EnclaveDetached, $"node {node} did not answer in time");
+    }
+}

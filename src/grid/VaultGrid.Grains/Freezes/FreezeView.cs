@@ -1,0 +1,82 @@
+using Microsoft.Extensions.Options;
+using VaultGrid.Enclave.Contracts;
+using VaultGrid.Grains.Authorities;
+
+namespace VaultGrid.Grains.Freezes;
+
+/// <summary>
+/// A silo's copy of the freezes. The silo asks nobody for what they forbid, so a holder that was away signs nothing before it has them.
+/// </summary>
+internal sealed class FreezeView(IGrainFactory grains, AuthoritiesView authorities, IOptions<GridGrainOptions> options, TimeProvider time)
+{
+    private static readonly TimeSpan FreshFor = TimeSpan.FromSeconds(1);
+
+    // While the grain's silo is being replaced, keys that aren't frozen go on by the last copy.
+    private static readonly TimeSpan PauseAfterFailure = TimeSpan.FromSeconds(10);
+
+    private volatile Snapshot _snapshot = new(FreezeSet.None, Generation: -1, 0, TimeSpan.Zero);
+    private int _generation;
+
+    private IFreezesGrain Grain => grains.GetGrain<IFreezesGrain>(IGridGrain.Key);
+
+    /// <summary>Refuses a use of a key that a freeze forbids; <c>key.frozen</c>.</summary>
+    /// <param name="key">The hash of the key's birth record.</param>
+    /// <param name="asked">What stands in a request's place, which may be a client's call.</param>
+    /// <param name="certificates">Those that come beside it, of which screeners' and callers' matter.</param>
+    public async ValueTask<Refusal?> CheckAsync(Hash256 key, ReadOnlyMemory<byte> asked, IEnumerable<ReadOnlyMemory<byte>> certificates)
+    {
+        if ((await GetAsync(fresh: false)).OfKey(key).IsEmpty)
+            return null;
+
+        // A lift counts at once.
+        return (await GetAsync(fresh: true)).OfKey(key).Forbids(ClientsOf(certificates.Append(CallerOf(asked))));
+    }
+
+    /// <summary>Follows a change that is done: it may have lifted a freeze, or have given a frozen key to a node.</summary>
+    public async Task FollowAsync(Request done)
+    {
+        if (done is RestoreKeyRequest or RestoreSharedKeyRequest || !(await GetAsync(fresh: false)).IsEmpty)
+            await Grain
+                .SpreadAsync(done.ExistingKey(), CancellationToken.None)
+                .EndsWithinAsync(options.Value.EnclaveTimeout, time, CancellationToken.None);
+    }
+
+    public void Outdate() => Interlocked.Increment(ref _generation);
+
+    private async ValueTask<FreezeSet> GetAsync(bool fresh)
+    {
+        var (known, generation) = (_snapshot, Volatile.Read(ref _generation));
+        if (!fresh && known.Generation == generation && time.GetElapsedTime(known.Taken) < known.Life)
+            return known.Freezes;
+
+        var listing = Grain.ListAsync(CancellationToken.None);
+        await listing.EndsWithinAsync(options.Value.StatusTimeout, time, CancellationToken.None);
+        var next = listing.IsCompletedSuccessfully
+            ? new Snapshot(
+                FreezeSet.Of((await listing).All.Select(report => report.Freeze.Read())),
+                generation,
+                time.GetTimestamp(),
+                FreshFor
+            )
+            : new Snapshot(_snapshot.Freezes, generation, time.GetTimestamp(), PauseAfterFailure);
+        _snapshot = next;
+        return next.Freezes;
+    }
+
+    private static ReadOnlyMemory<byte> CallerOf(ReadOnlyMemory<byte> asked) =>
+        CallDocument.Parse(RequestPart.Unwrapped(asked.Span)).Is(out var call, out _) ? call.Call.Certificate : default;
+
+    private IEnumerable<string> ClientsOf(IEnumerable<ReadOnlyMemory<byte>> certificates)
+    {
+        foreach (var der in certificates)
+        {
+            if (
+                authorities.Certificates.Parse(der.Span).Is(out var certificate, out _)
+                && certificate.Role == Model.Certificates.CertificateRole.Client
+            )
+                yield return certificate.Identity.Name;
+        }
+    }
+
+    private sealed record Snapshot(FreezeSet Freezes, int Generation, long Taken, TimeSpan Life);
+}

@@ -1,0 +1,119 @@
+using Orleans.Concurrency;
+using VaultGrid.Grains.Approvals;
+using VaultGrid.Grains.Authorities;
+using VaultGrid.Model.Certificates;
+
+namespace VaultGrid.Grains.Freezes;
+
+/// <inheritdoc cref="IFreezesGrain"/>
+/// <remarks>No caller's cancellation ends its work: a freeze must not be lost to impatience.</remarks>
+[Reentrant]
+internal sealed class FreezesGrain(
+    [Kept("freezes")] Kept<FreezesState> kept,
+    FreezeCourier courier,
+    FreezeView view,
+    PolicyView policies,
+    AuthoritiesView authorities,
+    TimeProvider time
+) : Grain, IFreezesGrain
+{
+    // Well below what an enclave takes at a time, so that other keys' signatures find room.
+    private const int KeysAtOnce = 32;
+
+    public Task<FreezeReports> ListAsync(CancellationToken cancellationToken) => Task.FromResult(new FreezeReports(kept.State.All));
+
+    public async Task<Answer<FreezeReports>> FreezeAsync(ClusterId cluster, GivenFreeze freeze, CancellationToken cancellationToken)
+    {
+        var given = freeze.Read();
+        if (await PolicyAsync(given.Key, cluster) is not { } policy)
+            return new Refusal(RefusalCode.KeyUnknown, $"cluster {cluster} has no key {given.Key}, or no node tells its policy now");
+        if (!FreezeCheck.Under(policy, given).Is(out var signer, out var refusal))
+            return refusal;
+        if (await CheckCertificateAsync(signer) is { } untrusted)
+            return untrusted;
+
+        // Stored first: from here on this grid asks no holder to sign, whichever of them are away.
+        await ChangeAsync(state => state.With(given, cluster, policy, time.GetUtcNow()));
+        return new FreezeReports([.. await SpreadAsync(given.Key, cluster, heard: [])]);
+    }
+
+    public async Task<Answer<FreezeReports>> SpreadAsync(Hash256? key, CancellationToken cancellationToken)
+    {
+        var told = await courier.CollectAsync();
+        var heard = told.ToLookup(one => one.Freeze.Key, one => one.Freeze);
+        var frozen = kept
+            .State.All.Select(report => (report.Key, report.Cluster))
+            .Concat(told.Select(one => (one.Freeze.Key, one.Cluster)))
+            .Where(one => key is null || one.Key == key)
+            .DistinctBy(one => one.Key);
+
+        var reports = new List<FreezeReport>();
+        foreach (var some in frozen.Chunk(KeysAtOnce))
+            reports.AddRange(
+                (await Task.WhenAll(some.Select(one => SpreadAsync(one.Key, one.Cluster, heard[one.Key])))).SelectMany(ofKey => ofKey)
+            );
+        return new FreezeReports([.. reports]);
+    }
+
+    private async Task<FreezeReport[]> SpreadAsync(Hash256 key, ClusterId cluster, IEnumerable<KeyFreeze> heard)
+    {
+        // A key that is lost keeps its freezes, and a restore must hear of those that only a surviving node has.
+        if (await PolicyAsync(key, cluster) is not { } policy)
+            return [.. kept.State.Of(key), .. Unknown(heard).Select(freeze => FreezesState.ReportOf(freeze, cluster, time.GetUtcNow()))];
+
+        await ChangeAsync(state => state.WithoutLifted(key, policy));
+        var (holders, faulty) = await courier.HoldersAsync(key, cluster);
+
+        // One node may lie. Holders also know the earlier policies, under which a freeze may have been signed.
+        foreach (var freeze in Unknown(heard).Where(freeze => !policy.Lifts.Contains(freeze.Mark)))
+        {
+            if (FreezeCheck.Under(policy, freeze).Refusal is null || (await courier.BringAsync(freeze, holders)).Length > faulty)
+                await ChangeAsync(state => state.With(freeze, cluster, policy, time.GetUtcNow()));
+        }
+
+        return await Task.WhenAll(kept.State.Of(key).Select(BringAsync));
+
+        async Task<FreezeReport> BringAsync(FreezeReport report)
+        {
+            var storing = await courier.BringAsync(report.Freeze.Read(), holders);
+            return report with { Holders = storing, Lacking = holders.RemoveRange(storing) };
+        }
+    }
+
+    // What most nodes tell comes first.
+    private IEnumerable<KeyFreeze> Unknown(IEnumerable<KeyFreeze> heard) =>
+        heard
+            .CountBy(freeze => freeze)
+            .OrderByDescending(same => same.Value)
+            .Select(same => same.Key)
+            .Where(freeze => kept.State.Find(freeze) is null);
+
+    private Task<KeyPolicy?> PolicyAsync(Hash256 key, ClusterId cluster) =>
+        policies.InForceAsync(GrainFactory, key, [cluster], CancellationToken.None);
+
+    // Enclaves go by the policy alone, so it is here that a revoked administrator is kept from freezing.
+    private async Task<Refusal?> CheckCertificateAsync(RoleCertificate signer) =>
+        await authorities.GetAsync(GrainFactory, fresh: true, CancellationToken.None) is { } trusted
+            ? ChainVerifier
+                .Verify(
+                    signer,
+                    CertificateRole.Admin,
+                    trusted,
+                    time.GetUtcNow().NotBefore(trusted.HighestSignedTime),
+                    OverdueLists.Tolerated
+                )
+                .Refusal
+            : null;
+
+    private async Task ChangeAsync(Func<FreezesState, FreezesState> change)
+    {
+        var before = kept.State;
+        await kept.WriteAsync(change, CancellationToken.None);
+        if (ReferenceEquals(kept.State, before))
+            return;
+        view.Outdate();
+
+        // The survey tells the feed. If this one fails, the next regular one does.
+        GrainFactory.GetGrain<IKeySafetyGrain>(IGridGrain.Key).ListAsync(fresh: true, CancellationToken.None).Ignore();
+    }
+}

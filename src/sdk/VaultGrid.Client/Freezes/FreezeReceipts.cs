@@ -1,0 +1,98 @@
+using System.Security.Cryptography;
+using VaultGrid.Model.Certificates;
+
+namespace VaultGrid.Client;
+
+/// <summary>The holders that have signed that they store a freeze, and what follows from that.</summary>
+/// <param name="Confirmed">The holders whose receipts were verified.</param>
+/// <param name="Unconfirmed">The others, each with the reason.</param>
+/// <param name="StopsSigning">True where the others are too few to sign by themselves.</param>
+public sealed record FreezeReceipts(IReadOnlyList<NodeId> Confirmed, IReadOnlyList<UnconfirmedNode> Unconfirmed, bool StopsSigning)
+{
+    /// <summary>Whether the receipts are enough, in one line for people.</summary>
+    public string Summary =>
+        (StopsSigning, Unconfirmed.Count) switch
+        {
+            (true, 0) => "every holder has signed a receipt: that is enough to stop every signature",
+            (true, _) => "that is enough to stop every signature, unless a holder with a receipt lies: the others are too few to sign",
+            _ => "that is not enough: the holders without a receipt could sign for a hostile silo",
+        };
+
+    /// <summary>
+    /// Asks for receipts without pins, so any certified enclave counts for its node. With pins, use
+    /// <see cref="GridVerifier.ConfirmFreezeAsync"/>.
+    /// </summary>
+    public static async Task<FreezeReceipts> AskAsync(
+        IVaultGrid grid,
+        KeyFreeze freeze,
+        IEnumerable<NodeId> holders,
+        KnownAuthorities authorities,
+        DateTimeOffset now,
+        CancellationToken cancellationToken
+    )
+    {
+        ArgumentNullException.ThrowIfNull(freeze);
+        var query = new StateQuery(RandomNumberGenerator.GetBytes(Hash256.Length)) { Key = freeze.Key, Freezes = true };
+        return Of(freeze.Mark, await Task.WhenAll(holders.Distinct().Select(AskOneAsync)).ConfigureAwait(false));
+
+        async Task<(NodeId, Outcome<StateStatement>)> AskOneAsync(NodeId node)
+        {
+            var answer = await grid.GetNodeStateAsync(node, query, cancellationToken).ConfigureAwait(false);
+            if (!answer.Then(signed => MemberStatement.VerifySignature(signed, node, query)).Is(out var said, out var refusal))
+                return (node, refusal);
+            return (
+                node,
+                authorities.Verify(said.Device, CertificateRole.Device, now, OverdueLists.Tolerated).Then<StateStatement>(_ => said.State)
+            );
+        }
+    }
+
+    // Where statements differ, the most holders and the lowest threshold count.
+    internal static FreezeReceipts Of(FreezeMark mark, IEnumerable<(NodeId Node, Outcome<StateStatement> Answer)> asked)
+    {
+        var answers = asked.ToDictionary();
+        var keys = answers
+            .Values.Select(answer => answer.Is(out var state, out _) ? state.Key : null)
+            .OfType<StatedKey>()
+            .Where(key => key.Standing is KeyStanding.Held or KeyStanding.Missing)
+            .ToList();
+        var lacks = HoldersOf(keys, [.. answers.Keys]).ToLookup(node => LackOf(node) is not null);
+        List<NodeId> confirmed = [.. lacks[false]];
+        List<NodeId> others = [.. lacks[true]];
+        return new(
+            confirmed,
+            others.ConvertAll(node => new UnconfirmedNode(node, LackOf(node)!)),
+            AreTooFew(others, confirmed.Count, keys)
+        );
+
+        string? LackOf(NodeId node)
+        {
+            if (!answers.TryGetValue(node, out var answer))
+                return "this grid doesn't reach it";
+            if (!answer.Is(out var state, out var refusal))
+                return refusal.Detail;
+            return state.Freezes.Contains(mark) ? null : "it has not stored the freeze, or waits for its witnesses";
+        }
+    }
+
+    private static IEnumerable<NodeId> HoldersOf(List<StatedKey> keys, List<NodeId> members)
+    {
+        var named = keys.SelectMany(key => key.Holders).Distinct();
+
+        // One statement alone may be a liar's, and leave holders out.
+        if (keys.Count > 1 && keys[0].Birth.Kind.IsShared() && keys.Count >= keys.Max(key => key.Needed))
+            return named;
+        var unreached = keys.SelectMany(key => key.Clusters).Except(members.Concat(named).Select(node => node.Cluster));
+        return members.Union(named).Concat(unreached.Select(cluster => new NodeId(cluster, 1)));
+    }
+
+    private static bool AreTooFew(List<NodeId> others, int confirmed, List<StatedKey> keys)
+    {
+        if (keys is not [var any, ..] || confirmed == 0)
+            return false;
+        var needed = keys.Min(key => key.Needed);
+        return any.Birth.Kind.IsShared()
+            ? others.Count < needed && others.Count < confirmed
+            : others.DistinctBy(node => node.Cluster).Count() < needed;
+    }
+}
