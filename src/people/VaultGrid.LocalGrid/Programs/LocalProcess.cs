@@ -123,6 +123,7 @@ public sealed class LocalProcess : IAsyncDisposable
 
         // The shell only opens the log and becomes the program (exec), so that signals and the exit code are the program's own. In a
         // session of its own it hears no Ctrl-C of this process's terminal: the grid is stopped in order, not all at once.
+        // Dash would drop variables with a hyphen, such as the settings of a chain 'base-sepolia'. With -p, bash reads no BASH_ENV.
         var start = new ProcessStartInfo("setpriv") { UseShellExecute = false };
         foreach (
             var argument in (string[])
@@ -130,8 +131,9 @@ public sealed class LocalProcess : IAsyncDisposable
                     "--pdeathsig",
                     "KILL",
                     "setsid",
-                    "sh",
-                    "-c",
+                    "bash",
+                    "--norc",
+                    "-pc",
                     "exec \"$@\" </dev/null >>\"$VAULTGRID_LOG\" 2>&1",
                     "sh",
                     .. Program,
