@@ -58,7 +58,7 @@ public sealed partial class GuideTests
     public Task Wallet_pays_no_id_again_after_the_loss_of_nodes_and_database() => FollowAsync("lost-site.md");
 
     [Fact]
-    public Task Key_for_funds_is_the_described_one_whoever_changes_the_folder() => FollowAsync("shared-key.md");
+    public Task First_day_moves_money_in_one_sitting_under_the_described_key() => FollowAsync("one-sitting.md");
 
     [Fact]
     public async Task Script_for_Kubernetes_makes_the_Secrets_that_the_chart_mounts()

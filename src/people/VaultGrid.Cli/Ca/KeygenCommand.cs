@@ -18,10 +18,10 @@ internal sealed class KeygenCommand()
     private readonly Option<bool> _fast = CaDirectory.UnsafeFast();
 
     /// <summary>Writes <c>NAME.key</c>, encrypted, and <c>NAME.pub</c>.</summary>
-    public static CertificateKey Make(string name, SigningKeyKind kind, string? passphraseFile, bool isFast)
+    public static CertificateKey Make(string name, SigningKeyKind kind, Func<string, SecretBytes> passphraseOf, bool isFast)
     {
         var (secret, shown) = (OutputFiles.Check($"{name}.key"), OutputFiles.Check($"{name}.pub"));
-        using var passphrase = PassphraseSource.ReadNew(passphraseFile, secret);
+        using var passphrase = passphraseOf(secret);
         using var key = SigningKey.Generate(kind);
         new OutputFiles()
             .Add(secret, SigningKeyFile.ToPem(key, passphrase, isFast ? KeyProtection.UnsafeFast : KeyProtection.Standard))
@@ -34,7 +34,7 @@ internal sealed class KeygenCommand()
     {
         var name = run.Get(_name);
         var passphraseFile = PassphraseSource.FileOf(run, "the new key's passphrase");
-        var key = Make(name, CaDirectory.ParseKind(run.Get(_kind)), passphraseFile, run.Get(_fast));
+        var key = Make(name, CaDirectory.ParseKind(run.Get(_kind)), file => PassphraseSource.ReadNew(passphraseFile, file), run.Get(_fast));
         var json = new JsonObject
         {
             ["keyFile"] = $"{name}.key",

@@ -6,14 +6,19 @@ namespace VaultGrid.Cli.Guides;
 
 /// <summary>
 /// Compares what the folder holds with what its owner told by another way. The value is typed, and is never shown for a mere yes. A key's
-/// is asked for in every run: one that was right in an earlier ceremony may since have been stolen.
+/// is asked for in every sitting: one that was right in an earlier ceremony may since have been stolen.
 /// </summary>
-internal sealed partial class Comparison(Turn turn)
+internal sealed partial class Comparison(Turn turn, HashSet<string> matched)
 {
     // 128 bits: whoever swaps a file has to match a value that somebody else chose.
     private const int Digits = 32;
 
-    private readonly HashSet<string> _matched = [];
+    /// <summary>Compares a device key together with the others of its host. False where the key has to be typed by itself.</summary>
+    public Func<NodeId, Hash256, bool>? WithItsHost { get; set; }
+
+    /// <summary>The newest device key of a node in lines of enclaves' logs; null if there is none.</summary>
+    public static Hash256? DeviceKeyIn(string lines, NodeId node) =>
+        Hash256.TryParse(LastValue(lines, LeadOf(node))?.Trim(), out var key) ? key : null;
 
     /// <summary>The fingerprint of some values, in groups that people can read aloud.</summary>
     public static string FingerprintOf(params IEnumerable<ReadOnlyMemory<byte>> parts)
@@ -42,19 +47,23 @@ internal sealed partial class Comparison(Turn turn)
     }
 
     /// <summary>Ends the command unless the node's own host has shown this key.</summary>
-    public void DeviceKey(NodeId node, Hash256 expected) =>
-        Compare(
-            $"device key of node {node}",
-            expected.ToString(),
-            "from the newest line in the enclave's log on its host",
-            $"node {node} has the device key"
-        );
+    public void DeviceKey(NodeId node, Hash256 expected)
+    {
+        if (FromFile(LeadOf(node)) is null && WithItsHost?.Invoke(node, expected) is true)
+            return;
+        Compare($"device key of node {node}", expected.ToString(), "from the newest line in the enclave's log on its host", LeadOf(node));
+    }
+
+    /// <summary>True where the participant has been told this fingerprint in this sitting.</summary>
+    public bool HasMatched(string of, string fingerprint) => matched.Contains($"fingerprint of {of}: {fingerprint}");
+
+    private static string LeadOf(NodeId node) => $"node {node} has the device key";
 
     private static string Plain(string text) => Padding().Replace(text.ToLowerInvariant(), "");
 
     private void Compare(string what, string expected, string source, string lead)
     {
-        if (_matched.Contains($"{what}: {expected}"))
+        if (matched.Contains($"{what}: {expected}"))
             return;
         var told = Plain(FromFile(lead) ?? Typed(what, source));
         if (told.Length < Digits)
@@ -66,7 +75,7 @@ internal sealed partial class Comparison(Turn turn)
                 $"the {what} that you were told doesn't match the folder",
                 $"take it again, {source}; if it is the same, somebody has changed the folder or poses as its owner: stop"
             );
-        _ = _matched.Add($"{what}: {expected}");
+        _ = matched.Add($"{what}: {expected}");
     }
 
     // The file has lines as their owners' programs printed them. The last counts: a node that was replaced has two.
@@ -80,7 +89,12 @@ internal sealed partial class Comparison(Turn turn)
                 $"{path} is in the folder that it is to check",
                 "get it by another way, and keep it elsewhere"
             );
-        var lines = Regex.Matches(InputFile.Text(path), $@"\b{lead}((?: *0x)?[0-9a-f :-]+)", RegexOptions.IgnoreCase);
+        return LastValue(InputFile.Text(path), lead);
+    }
+
+    private static string? LastValue(string text, string lead)
+    {
+        var lines = Regex.Matches(text, $@"\b{lead}((?: *0x)?[0-9a-f :-]+)", RegexOptions.IgnoreCase);
         return lines.Count > 0 ? lines[^1].Groups[1].Value : null;
     }
 

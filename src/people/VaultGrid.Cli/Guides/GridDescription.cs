@@ -61,6 +61,11 @@ internal sealed record GridDescription
 
     public required IReadOnlyDictionary<string, RightsLine> Clients { get; init; }
 
+    /// <summary>Those of the <see cref="Clients"/> who use the console.</summary>
+    public required IReadOnlyList<string> People { get; init; }
+
+    public required DescribedWallet Wallet { get; init; }
+
     public required KeyId Key { get; init; }
 
     /// <summary>Null where every node has a copy of that key.</summary>
@@ -86,7 +91,11 @@ internal sealed record GridDescription
         );
 
     public IEnumerable<KeyHolder> ClientKeys =>
-        Clients.Keys.Select(name => new KeyHolder(Participant.Client(name), CertificateIdentity.Client(name).Value, name));
+        Clients.Keys.Select(name => new KeyHolder(
+            People.Contains(name) ? Participant.Person(name) : Participant.Client(name),
+            CertificateIdentity.Client(name).Value,
+            name
+        ));
 
     public IEnumerable<KeyHolder> RelayKeys =>
         from host in Hosts

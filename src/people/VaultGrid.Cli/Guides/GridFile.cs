@@ -1,6 +1,7 @@
 using System.Data.Common;
 using System.Net;
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using System.Text.RegularExpressions;
 using VaultGrid.Cli.Files;
@@ -48,10 +49,9 @@ internal static partial class GridFile
             Administrators = [.. (written.Administrators ?? []).Select(AdministratorName)],
             Quorum = written.Quorum,
             Operator = ClientName("operator", written.Operator ?? "ops"),
-            Clients = (written.Clients ?? []).ToDictionary(
-                client => ClientName("clients", client.Key),
-                client => Grant(client.Key, client.Value)
-            ),
+            Clients = ClientsOf(written),
+            People = [.. (written.People ?? []).Keys],
+            Wallet = WalletMembers.Read(written),
             Key = KeyId.TryParse(written.Key ?? "treasury", out var key) ? key : throw Wrong("key", "is a name of a-z, 0-9 and '-'"),
             Sharing = SharingOf(written),
             Text = text,
@@ -59,11 +59,14 @@ internal static partial class GridFile
         };
         CheckPeople(description);
         CheckHosts(description);
+        CheckTrial(description);
         return description;
     }
 
     public static CommandEndedException Wrong(string what) =>
         CommandEndedException.Usage($"grid.json: {what}", "docs/grid-file.md describes the file");
+
+    public static CommandEndedException Wrong(string member, string what) => Wrong($"'{member}' {what}");
 
     private static Written Parse(byte[] utf8)
     {
@@ -82,8 +85,8 @@ internal static partial class GridFile
     private static DescribedSharing? SharingOf(Written written) =>
         written switch
         {
-            { Custody: null or "copied", Rules: null, Faulty: null } => null,
-            { Custody: null or "copied" } => throw Wrong("custody", "is shared where the key has 'rules' or 'faulty'"),
+            { Custody: null or "copied", Rules: null, Faulty: null, Accounts: null } => null,
+            { Custody: null or "copied" } => throw Wrong("custody", "is shared where the key has 'rules', 'faulty' or 'accounts'"),
             { Custody: not "shared" } => throw Wrong("custody", "is shared or copied"),
             { Rules: null or [] } => throw Wrong("rules", "is missing: [\"permit transfer\"] allows any payment that the quorum approves"),
             { Rules: var lines } when lines.Any(line => line is null || line.Any(char.IsControl)) => throw Wrong(
@@ -101,9 +104,24 @@ internal static partial class GridFile
                 "is at least 2, or a key can't be backed up; and less than the administrators, or losing one loses the keys"
             );
         if (grid.Clients.ContainsKey(grid.Operator))
-            throw Wrong("clients", $"has '{grid.Operator}', which is the operator");
+            throw Wrong(grid.People.Contains(grid.Operator) ? "people" : "clients", $"has '{grid.Operator}', which is the operator");
         if (grid.Administrators.Distinct(StringComparer.OrdinalIgnoreCase).Count() < grid.Administrators.Count)
             throw Wrong("administrators", "has one name twice");
+    }
+
+    private static void CheckTrial(GridDescription grid)
+    {
+        if (grid.Wallet.Trial is not { } trial)
+            return;
+        var permits = grid.Sharing!.Rules.Rules.Where(rule => !rule.Forbids).ToList();
+        if (!permits.Exists(rule => rule.Callers.Contains(trial.Sweeper) && MayPayItself(rule)))
+            throw Wrong("rules", $"has no permit by which '{trial.Sweeper}' sweeps: docs/sweeps.md shows one");
+        if (!permits.Exists(rule => rule.Callers.IsEmpty))
+            throw Wrong("rules", "has no permit for the trial's payment, which administrators approve: add \"permit transfer\"");
+
+        // A new key's addresses can be in no list.
+        static bool MayPayItself(Model.Rules.PolicyRule rule) =>
+            rule.Beneficiaries.IsEmpty || !rule.PayeePaths.IsEmpty || rule.Beneficiaries.Contains("self");
     }
 
     private static void CheckHosts(GridDescription grid)
@@ -180,10 +198,24 @@ internal static partial class GridFile
         : Organisation().IsMatch(name) ? name
         : throw Wrong("name", "has at most 64 letters, digits, spaces and signs, on one line");
 
-    private static RightsLine Grant(string client, string? rights) =>
+    private static Dictionary<string, RightsLine> ClientsOf(Written written)
+    {
+        var clients = new Dictionary<string, RightsLine>();
+        foreach (var (name, rights) in written.Clients ?? [])
+            clients.Add(ClientName("clients", name), Grant("clients", name, rights));
+        foreach (var (name, rights) in written.People ?? [])
+        {
+            if (!clients.TryAdd(ClientName("people", name), Grant("people", name, rights)))
+                throw Wrong("people", $"has '{name}', which is one of the 'clients'");
+        }
+
+        return clients;
+    }
+
+    private static RightsLine Grant(string member, string client, string? rights) =>
         rights?.Split(" on ", 2) is [var roles, var scope]
-            ? RightsLine.Understand($"grant {roles} to client/{client} on {scope}").OrEnd($"grid.json: 'clients.{client}'")
-            : throw Wrong($"clients.{client}", "says what the client may do, such as 'requester on cluster 1'");
+            ? RightsLine.Understand($"grant {roles} to client/{client} on {scope}").OrEnd($"grid.json: '{member}.{client}'")
+            : throw Wrong($"{member}.{client}", "says what the client may do, such as 'requester on cluster 1'");
 
     // A client's certificate is NAME.pem, beside the bundle.
     private static string ClientName(string member, string name) =>
@@ -195,8 +227,6 @@ internal static partial class GridFile
         string.IsNullOrEmpty(name) ? throw Wrong("administrators", "is missing or empty")
         : PersonNames.Fault(name) is { } fault ? throw Wrong($"'administrators': {fault}")
         : name;
-
-    private static CommandEndedException Wrong(string member, string what) => Wrong($"'{member}' {what}");
 
     // As a keyword, or behind the user's name in a URL.
     [GeneratedRegex(@"(password|\bpwd|\bpsw)\s*=|://[^/@:]*:.*@", RegexOptions.IgnoreCase)]
@@ -221,7 +251,12 @@ internal static partial class GridFile
         // Left out where they are missing, so that a description without them has one fingerprint for programs of every release.
         [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Custody,
         [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] int? Faulty,
-        [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string?[]? Rules
+        [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string?[]? Rules,
+        [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] OrderedDictionary<string, string?>? People,
+        [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] OrderedDictionary<string, JsonObject?>? Chains,
+        [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+            OrderedDictionary<string, WalletMembers.WrittenAccount?>? Accounts,
+        [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] WalletMembers.WrittenTrial? Trial
     );
 
     internal sealed record WrittenHost(string?[]? Nodes, string? Address, bool Relay = true);

@@ -5,12 +5,12 @@ using VaultGrid.Cli.Guides.Steps;
 
 namespace VaultGrid.Cli.Guides;
 
-/// <summary>The first day (docs/first-day.md): from a description to a pinned grid with a key whose backup is tested.</summary>
+/// <summary>The first day (docs/first-day.md): from a description to a pinned grid with a tested backup and a first payment.</summary>
 internal sealed class GridInitCommand()
     : GuideCommand(
         "init",
         "Set up a production grid from DIR/grid.json: does your part, and says who is next",
-        "vaultgrid grid init setup --as admin/1\nall steps, and whose turn it is:\n  vaultgrid grid init setup",
+        "vaultgrid grid init setup --as admin/1 --stay\nall steps, and whose turn it is:\n  vaultgrid grid init setup",
         restoresKeys: false
     )
 {
@@ -20,6 +20,7 @@ internal sealed class GridInitCommand()
     {
         var grid = GridFile.Read(turn.Folder.Description);
         OwnKeys.Remind(turn, HoldersOf(grid));
+        HostsWord.Remind(turn, grid);
         new Founding(turn, grid, HoldersOf(grid), Charter.OfNewGrid(turn, grid)).Remind();
     }
 
@@ -36,7 +37,10 @@ internal sealed class GridInitCommand()
         var second = new Agenda(turn, charter?.Admins, key.Uses);
         var backup = key.ReadBackup();
         var pieces = new Pieces(turn, nodes, backup is null ? [] : [backup]);
-        var hosts = joining.Hosts([.. grid.ClientKeys]);
+        var opening = pieces.Open("open your piece of the backup for its test, within an hour", Verify);
+        var hostsWord = new HostsWord(turn, grid, founding, nodes);
+        var hosts = hostsWord.After(joining.Hosts([.. grid.ClientKeys]));
+        turn.Heard.WithItsHost = hostsWord.Compare;
         return
         [
             OwnKeys.Make(turn, HoldersOf(grid)),
@@ -53,8 +57,9 @@ internal sealed class GridInitCommand()
             ),
             second.Approve(grid.Sharing is null ? "approve the backup and the signature" : "approve the backup", () => Verify([])),
             joining.Operator("fetch the backup", () => backup is not null && pieces.AreOffered, BackUpAsync),
-            pieces.Open("open your piece of the backup for its test, within an hour", Verify),
+            opening,
             Finish.With(turn, "test the backup, and sign", nodes, TestAsync, key.DeleteBackup),
+            .. new FirstMoney(turn, grid, joining, nodes).Steps(),
         ];
 
         void Verify(IEnumerable<NodeId> compared)
@@ -91,6 +96,9 @@ internal sealed class GridInitCommand()
 
         async Task TestAsync()
         {
+            // Otherwise the test would begin the moment that a quorum has opened, and the other pieces would stay untested.
+            if (turn.Stays && opening.Missing.FirstOrDefault() is { } late)
+                throw new StepWaitsException($"{late} has yet to open their piece; to go on with a quorum, run this without --stay");
             await joining.ConnectAsync();
             await Finish.ShowKeyAsync(turn, key.Cluster, grid.Key, grid.Nodes);
             await key.TestAsync(pieces, backup!);
@@ -126,7 +134,7 @@ internal sealed class GridInitCommand()
             .AddUnlessWritten(turn.Home[$"{OwnDirectory.Kit}/admins.json"], charter.Admins.ToUtf8())
             .AddUnlessWritten(turn.Home[$"{OwnDirectory.Kit}/rights.txt"], Encoding.UTF8.GetBytes(RightsText(charter)))
             .Write();
-        turn.Ask($"keep a copy of {turn.Home[OwnDirectory.Kit]} at another site, and erase the other copies of the folder");
+        turn.Ask($"keep a copy of {turn.Home[OwnDirectory.Kit]} at another site, and at the end erase the other copies of the folder");
         turn.Ask("put the weekly routine into somebody's calendar, and run 'vaultgrid doctor' before you deposit funds");
     }
 }

@@ -15,7 +15,9 @@ internal abstract class GuideCommand : LeafCommand
         : base(name, description, example)
     {
         ListLast(_options.Folder);
-        if (!restoresKeys)
+        if (restoresKeys)
+            Omit(_options.Stay);
+        else
             Omit(_options.Witness, _options.Opened);
     }
 
@@ -30,7 +32,14 @@ internal abstract class GuideCommand : LeafCommand
 
     protected sealed override async Task<Report> RunAsync(Invocation run)
     {
-        var turn = new Turn(run, _options);
+        run.TypedPassphrases = new Files.TypedPassphrases();
+        if (run.Get(_options.Stay))
+            return await new Stay(run, _options, TakeTurnAsync).RunAsync();
+        return await TakeTurnAsync(new Turn(run, _options, matched: []));
+    }
+
+    private async Task<Report> TakeTurnAsync(Turn turn)
+    {
         var steps = Plan(turn);
         if (turn.Me is not { } me)
             return Answer(turn, steps);
@@ -39,17 +48,32 @@ internal abstract class GuideCommand : LeafCommand
         var hadEnded = steps[^1].IsComplete;
         try
         {
-            turn.Folder.Dedicate(Typed(run));
+            turn.Folder.Dedicate(Typed(turn.Run));
             for (var place = 0; place < steps.Count; place++)
             {
                 if (!IsDue(steps, place, me))
                     continue;
                 await steps[place].DoAsync();
+                turn.HasWorked = true;
                 var what = steps[place].What;
                 steps = Plan(turn);
                 if (steps.Any(step => step.What == what && !step.IsDoneBy(me)))
                     throw Undone(what);
             }
+        }
+        catch (StepWaitsException waits)
+        {
+            turn.Result("waiting", "waiting", waits.Message);
+        }
+        catch (CommandEndedException ended) when (turn.Stays && Turn.Passes(ended))
+        {
+            turn.Result("waiting", "waiting", ended.Message);
+        }
+        catch (CommandEndedException) when (turn.HasWorked && !turn.Run.Screen.Json)
+        {
+            // A step that is done doesn't say again what it leaves to people.
+            turn.Run.Screen.Show(turn.Said);
+            throw;
         }
         finally
         {
@@ -57,11 +81,20 @@ internal abstract class GuideCommand : LeafCommand
         }
 
         CheckHasPart(me, steps);
-        if (hadEnded)
-            turn.Did("this folder says that its ceremony has ended; another one needs a new folder");
-        else
+        if (!hadEnded)
             Remind(turn);
+        else if (!turn.Stays)
+            turn.Did("this folder says that its ceremony has ended; another one needs a new folder");
+        turn.HasPartLeft = turn.Stays && HasPartLeft(me, steps);
         return Answer(turn, steps);
+    }
+
+    // A step without anybody is the administrators', before the folder has their policy or their backup.
+    private static bool HasPartLeft(Participant me, IReadOnlyList<Step> steps)
+    {
+        var next = NextOf(steps);
+        var open = steps.Where((step, place) => place >= next || step.StaysOpen);
+        return next < steps.Count && open.Any(step => step.Who.Contains(me) || (me.IsAdmin && step.Who.Count == 0));
     }
 
     private static void CheckHasPart(Participant me, IReadOnlyList<Step> steps)

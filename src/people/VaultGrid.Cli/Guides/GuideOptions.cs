@@ -10,7 +10,13 @@ internal sealed class GuideOptions : OptionGroup
     public Argument<string> Folder { get; } = Inputs.Argument("DIR", "The folder that goes from hand to hand; it gets no private key");
 
     public Option<string?> As { get; } =
-        Inputs.Optional("--as WHO", "Do the part of officer, operator, admin/N, host/NAME or client/NAME; without it, show the steps");
+        Inputs.Optional(
+            "--as WHO",
+            "Do the part of officer, operator, admin/N, host/NAME, client/NAME or person/NAME; without it, show the steps"
+        );
+
+    public Option<bool> Stay { get; } =
+        Inputs.Flag("--stay", "Wait for your next turns, so that you type your passphrase and each fingerprint once");
 
     public Option<string> Home { get; } = Inputs.Optional("--home DIR", "Your own directory, with your key or the CAs", ".");
 

@@ -26,6 +26,9 @@ internal sealed record Participant(string Name)
 
     public static Participant Client(string name) => new($"client/{name}");
 
+    /// <summary>A client who uses the console.</summary>
+    public static Participant Person(string name) => new($"person/{name}");
+
     public static Participant Host(string name) => new($"host/{name}");
 
     public static Participant Of(PolicyAdmin admin) => new(admin.Identity[CertificateIdentity.Scheme.Length..]);

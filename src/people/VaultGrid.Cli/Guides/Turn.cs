@@ -12,15 +12,17 @@ internal sealed class Turn
 
     private readonly Lazy<string?> _passphraseFile;
 
-    public Turn(Invocation run, GuideOptions options)
+    /// <param name="run">The command.</param>
+    /// <param name="options">Its options.</param>
+    /// <param name="matched">What the participant has compared in this sitting.</param>
+    public Turn(Invocation run, GuideOptions options, HashSet<string> matched)
     {
         (Run, Options) = (run, options);
         Me = run.Get(options.As) is { } name ? new Participant(name) : null;
         Folder = new SharedFolder(run.Get(options.Folder));
         Home = new OwnDirectory(run.Get(options.Home));
-        Heard = new Comparison(this);
+        Heard = new Comparison(this, matched);
         _passphraseFile = new(() => PassphraseSource.FileOf(run, $"the passphrase of {Me}"));
-        run.TypedPassphrases = new TypedPassphrases();
     }
 
     public Invocation Run { get; }
@@ -44,6 +46,20 @@ internal sealed class Turn
     public bool IsFast => Run.Get(Options.Fast);
 
     public bool Yes => Run.Get(Options.Yes);
+
+    public bool Stays => Run.Get(Options.Stay);
+
+    /// <summary>True once a step has been taken.</summary>
+    public bool HasWorked { get; set; }
+
+    /// <summary>True where the guide may need the participant again.</summary>
+    public bool HasPartLeft { get; set; }
+
+    /// <summary>The command as which a sitting goes on, with the key that is unlocked.</summary>
+    public string[]? Sequel { get; set; }
+
+    /// <summary>The passphrase of a key file or of the CAs, which is asked for once in a sitting.</summary>
+    public SecretBytes PassphraseOf(string path, Func<SecretBytes> ask) => Run.TypedPassphrases!.Once(path, ask);
 
     public void Did(string what) => Run.Screen.Progress(what);
 

@@ -5,6 +5,8 @@ namespace VaultGrid.Cli.Keys;
 /// <summary>Writes the request for a key that one node makes, and copies to the others of its cluster.</summary>
 internal sealed class CopiedKeyCreation : OptionGroup
 {
+    public const string Risk = "every node has the whole of a copied key, so breaking into one is enough";
+
     private readonly Option<ClusterId> _cluster = Inputs.Cluster();
     private readonly Option<uint> _node = Inputs.Optional<uint>("--node N", "Number of the node that makes it", 1);
 
@@ -29,6 +31,9 @@ internal sealed class CopiedKeyCreation : OptionGroup
             FirstPolicy = policy.Hash(),
         };
         await FreeName.CheckAsync(run, policy.KeyId, [new NodeId(cluster, request.Node)]);
-        return options.Request.Write(run, request, policy.ToUtf8());
+        var written = options.Request.Write(run, request, policy.ToUtf8());
+        if (policy.Algorithms.Any(algorithm => algorithm is SigningAlgorithm.EthereumTransaction or SigningAlgorithm.BitcoinTransaction))
+            run.Screen.Progress($"note: {Risk}; for funds, use 'key create --custody shared'");
+        return written;
     }
 }

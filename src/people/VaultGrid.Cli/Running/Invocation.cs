@@ -14,6 +14,7 @@ internal sealed class Invocation : IDisposable
     private readonly CancellationToken _cancellation;
     private readonly Invocation? _caller;
     private readonly ConcurrentDictionary<string, bool> _toldOfEnd = new();
+    private readonly bool _borrowsTyped;
     private GridVerifier? _verifier;
     private SignatureVerifier? _signatures;
     private DomainClient? _domains;
@@ -46,6 +47,15 @@ internal sealed class Invocation : IDisposable
         (_caller, _door, _pins, _toldOfEnd) = (caller, caller._door, caller._pins, caller._toldOfEnd);
         (Connection, TypedPins, TypedPassphrases) = (caller.Connection, caller.TypedPins, caller.TypedPassphrases);
         Screen.WarnsOnly = true;
+    }
+
+    /// <summary>The same command once more, with its files read anew and a connection of its own. Nothing is typed twice.</summary>
+    public Invocation(Invocation first)
+        : this(first._parsed, first._cancellation)
+    {
+        TypedPins = first.TypedPins;
+        TypedPassphrases = first.TypedPassphrases;
+        _borrowsTyped = true;
     }
 
     public Screen Screen { get; }
@@ -192,6 +202,8 @@ internal sealed class Invocation : IDisposable
             Screen.Progress($"warning: the newest pins were not kept: {failure}");
         if (_door.IsValueCreated)
             _door.Value.Dispose();
+        if (_borrowsTyped)
+            return;
         TypedPins.Dispose();
         TypedPassphrases?.Dispose();
     }

@@ -54,6 +54,9 @@ internal static class HostFiles
                 turn.Ask("later, read the device keys with: kubectl -n vaultgrid-cluster-1 logs node-1-0 -c enclave, and so on");
                 break;
         }
+
+        if (turn.Stays && host.Nodes.Count > 0)
+            turn.Ask($"save those lines as {directory}/{Steps.HostsWord.LogFile}");
     }
 
     private static string PathOf(Turn turn, string name) => turn.Home.Prepared($"{turn.Me!.Id}/{name}");

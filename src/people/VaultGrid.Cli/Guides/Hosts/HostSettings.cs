@@ -45,7 +45,7 @@ internal sealed class HostSettings(GridDescription grid, DescribedHost host, str
                 silo["Health"] = new JsonObject { ["Port"] = SiloHealthPort };
             }
 
-            return new JsonObject { ["VaultGrid"] = silo };
+            return new JsonObject { ["VaultGrid"] = WithChains(silo) };
         }
     }
 
@@ -72,7 +72,7 @@ internal sealed class HostSettings(GridDescription grid, DescribedHost host, str
             ["firstCluster"] = grid.Clusters[0].Number,
             ["clusters"] = grid.Clusters.Count,
             ["nodesPerCluster"] = grid.Nodes.Count / grid.Clusters.Count,
-            ["silo"] = new JsonObject { ["settings"] = new JsonObject { ["Grains"] = GrainsSection } },
+            ["silo"] = new JsonObject { ["settings"] = WithChains(new JsonObject { ["Grains"] = GrainsSection }) },
         };
 
     // Clients have certificates before the operator first calls, and the first to call would own the grid.
@@ -87,6 +87,13 @@ internal sealed class HostSettings(GridDescription grid, DescribedHost host, str
         new DbConnectionStringBuilder { ConnectionString = connection }.TryGetValue("Username", out var role) ? (string)role : null;
 
     private static JsonObject Metrics(int port) => new() { ["Prometheus"] = new JsonObject { ["Port"] = port } };
+
+    private JsonObject WithChains(JsonObject silo)
+    {
+        foreach (var chain in grid.Wallet.Chains)
+            (silo["Chains"] ??= new JsonObject())[chain.Name] = chain.Written.DeepClone();
+        return silo;
+    }
 
     private string SocketOf(NodeId node) =>
         IsRehearsal ? $"{own}/node-{InstanceOf(node)}.sock" : $"/run/vaultgrid/{InstanceOf(node)}/enclave.sock";

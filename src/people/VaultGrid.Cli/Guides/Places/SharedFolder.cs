@@ -10,6 +10,8 @@ namespace VaultGrid.Cli.Guides.Places;
 /// </summary>
 internal sealed class SharedFolder
 {
+    public const string DescriptionFile = "grid.json";
+
     private const string CeremonyFile = "ceremony.txt";
 
     private readonly string _path;
@@ -24,7 +26,7 @@ internal sealed class SharedFolder
     /// <summary>Tells this folder's ceremony from every other.</summary>
     public Hash256 Ceremony => Hash256.Sha256(Encoding.UTF8.GetBytes(Word(CeremonyFile) ?? ""));
 
-    public string Description => this["grid.json"];
+    public string Description => this[DescriptionFile];
 
     public string Bundle => this["authorities.pem"];
 

@@ -16,7 +16,6 @@ namespace VaultGrid.Cli.Guides.Steps;
 internal sealed class FirstSharedKey : FirstKey
 {
     private static readonly SigningAlgorithm[] Algorithms = [SigningAlgorithm.EthereumTransaction, SigningAlgorithm.BitcoinTransaction];
-    private static readonly string[] Paths = ["m/44/60/*/0/*", "m/84/0/*/*/*"];
 
     private readonly PolicyRules _rules;
     private readonly HolderSet _holders;
@@ -125,7 +124,7 @@ internal sealed class FirstSharedKey : FirstKey
             .. (string[])
                 ["--custody", "shared", "--holders", string.Join(',', _holders.Nodes), "--faulty", Text(_holders.Faulty), "--rules", rules],
             .. Algorithms.SelectMany(algorithm => new[] { "--algorithm", algorithm.Name() }),
-            .. Paths.SelectMany(path => new[] { "--allow-path", path }),
+            .. Grid.Wallet.Paths.SelectMany(path => new[] { "--allow-path", path }),
             .. _callers.SelectMany(caller => new[] { "--permit", Turn.Folder.CertificatePath(caller.Who) }),
         ];
     }
@@ -144,7 +143,7 @@ internal sealed class FirstSharedKey : FirstKey
         {
             KeyId = Grid.Key,
             Algorithms = [.. Algorithms],
-            Paths = PolicyInputs.ReadPaths(Paths),
+            Paths = PolicyInputs.ReadPaths(Grid.Wallet.Paths),
             Permissions = [.. callers.OrderBy(grant => grant.Identity, StringComparer.Ordinal)],
             Rules = _rules,
         };

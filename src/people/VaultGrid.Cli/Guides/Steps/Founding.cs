@@ -124,10 +124,13 @@ internal sealed class Founding(Turn turn, GridDescription grid, IReadOnlyList<Ke
             .Field("operator", grid.OperatorKey.Identity)
             .Field(
                 "first key",
-                grid.Sharing is { } sharing ? $"{grid.Key}, shared: any {sharing.Faulty + 1} holders use it" : $"{grid.Key}"
+                grid.Sharing is { } sharing
+                    ? $"{grid.Key}, shared: any {sharing.Faulty + 1} holders use it"
+                    : $"{grid.Key}, copied: {CopiedKeyCreation.Risk}"
             );
         foreach (var line in grid.Sharing is null || backups.All.Count > 0 ? [] : RuleFile.Write(grid.Sharing.Rules).TrimEnd().Split('\n'))
             shown.Field("its rules", line);
+        shown.AddAll(grid.Wallet.Lines);
         foreach (var host in grid.Hosts)
             shown.Field(
                 $"host {host.Name}",

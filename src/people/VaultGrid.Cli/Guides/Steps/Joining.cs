@@ -30,7 +30,9 @@ internal sealed class Joining(Turn turn, GridDescription grid, Founding founding
                 WriteVariables(client, AsClient(client, turn.Run.Get(CommonOptions.PassphraseFile)));
             else
                 AsHost();
-            turn.Folder.Mark(turn.Me!.Stem, StateOf(turn.Me));
+            if (turn.Me == Participant.Person(turn.Me!.Id))
+                ExplainLogin(turn.Me.Id);
+            turn.Folder.Mark(turn.Me.Stem, StateOf(turn.Me));
         }
     }
 
@@ -143,6 +145,17 @@ internal sealed class Joining(Turn turn, GridDescription grid, Founding founding
             ClientKey = OwnKeys.PrivateKey(turn, me.Files),
             PassphraseFile = passphraseFile,
         };
+    }
+
+    private void ExplainLogin(string name)
+    {
+        var root = turn.Home["grid.root.pem"];
+        DurableFile.Write(root, string.Concat(Verified().Authorities.Roots.Select(each => CertificateFile.ToPem(each.Der))));
+        var packed = turn.Home[$"{name}.p12"];
+        var inputs = $"-in {Quoted(turn.Home[$"{name}.pem"])} -inkey {Quoted(OwnKeys.PrivateKey(turn, name))}";
+        turn.Ask($"pack your key for the browser: openssl pkcs12 -export {inputs} -out {Quoted(packed)}");
+        turn.Ask($"in a browser that you keep for this work, import {packed} as your certificate and {root} as an authority");
+        turn.Result("console", "console", $"{grid.Address}console");
     }
 
     private void AsHost()

@@ -23,7 +23,7 @@ internal sealed class OfficersDesk(Turn turn, GridAuthorities authorities, Secre
                 $"there is no CA directory {path}",
                 "run this on the CA machine, beside 'ca', or give --home"
             );
-        var passphrase = CaDirectory.Passphrase(path, turn.PassphraseFile);
+        var passphrase = turn.PassphraseOf(path, () => CaDirectory.Passphrase(path, turn.PassphraseFile));
         return With(turn, passphrase, GridAuthorities.Open(path, new() { AskForPin = turn.Run.TypedPins.Ask }, turn.Run.Time));
     }
 
@@ -37,7 +37,7 @@ internal sealed class OfficersDesk(Turn turn, GridAuthorities authorities, Secre
             Organization = grid.Name,
             Protection = turn.IsFast ? KeyProtection.UnsafeFast : KeyProtection.Standard,
         };
-        var passphrase = PassphraseSource.ReadNew(turn.PassphraseFile, "the CA");
+        var passphrase = turn.PassphraseOf(turn.Home.Authorities, () => PassphraseSource.ReadNew(turn.PassphraseFile, "the CA"));
         return With(turn, passphrase, GridAuthorities.Create(turn.Home.Prepared("ca"), grid.Clusters, options, passphrase, turn.Run.Time));
     }
 

@@ -54,6 +54,26 @@ internal static class OwnKeys
     /// <summary>The participant's private key: a file or a token's URI.</summary>
     public static string PrivateKey(Turn turn, string files) => turn.Run.Get(turn.Options.Key) ?? turn.Home[$"{files}.key"];
 
+    /// <summary>Signs with the key that a host, unlike its relay's, gives to no program. Empty where the host has none.</summary>
+    public static byte[] SignAsHost(Turn turn, ReadOnlySpan<byte> statement)
+    {
+        var path = $"{HostKeyFiles(turn)}.key";
+        if (!File.Exists(path))
+            return [];
+        using var key = OwnKey.Open(turn.Run, path, turn.Home[$"{turn.Me!.Id}/relay.pass"]);
+        return key.SignStatement(statement);
+    }
+
+    private static string HostKeyFiles(Turn turn) => turn.Home[$"{turn.Me!.Id}/host"];
+
+    private static CertificateKey MakeHostKey(Turn turn, string? passphraseFile)
+    {
+        var files = HostKeyFiles(turn);
+        DurableFile.Delete($"{files}.key");
+        DurableFile.Delete($"{files}.pub");
+        return KeygenCommand.Make(files, SigningKeyKind.P256, file => PassphraseSource.ReadNew(passphraseFile, file), turn.IsFast);
+    }
+
     private static CertificateKey? RecoveryKeyOf(Turn turn, KeyHolder me) =>
         SharedFolder.Sound(turn.Home[$"{me.Files}.recovery.pub"], CertificateFile.ReadPublicKey);
 
@@ -72,12 +92,21 @@ internal static class OwnKeys
         else
         {
             DurableFile.Delete($"{files}.pub");
-            made = KeygenCommand.Make(files, SigningKeyKind.P256, passphraseFile, turn.IsFast);
+            made = KeygenCommand.Make(
+                files,
+                SigningKeyKind.P256,
+                file => turn.PassphraseOf(file, () => PassphraseSource.ReadNew(passphraseFile, file)),
+                turn.IsFast
+            );
             turn.Did($"made {key}");
         }
 
         if (me.Who.IsAdmin && turn.Run.Get(turn.Options.RecoveryKey) is { } recovery)
             _ = Publish(turn, recovery, passphraseFile, $"{files}.recovery.pub");
+
+        // As a second key, which the officer's program of every release takes into the host's fingerprint.
+        if (me.Who.IsHost && turn.Stays)
+            DurableFile.Write($"{files}.recovery.pub", CertificateFile.PublicKeyToPem(MakeHostKey(turn, passphraseFile)));
         if (RecoveryKeyOf(turn, me) is { } own)
             DurableFile.Write(turn.Folder.RecoveryKeyPath(me.Who), CertificateFile.PublicKeyToPem(own));
         else
