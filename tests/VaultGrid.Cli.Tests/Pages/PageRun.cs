@@ -27,7 +27,7 @@ internal sealed class PageRun(Page first, Action<string>? transcript = null)
         }
     }
 
-    private static async Task<LocalVaultGrid> BringUpAsync(string[] needs)
+    private static async Task<LocalVaultGrid> BringUpAsync(string[] needs, bool isShared)
     {
         var settings = needs.Select(need => need.Split('=', 2)).ToDictionary(need => need[0], need => need[1]);
         int Take(string name) => settings.Remove(name, out var count) ? int.Parse(count, CultureInfo.InvariantCulture) : 1;
@@ -39,7 +39,7 @@ internal sealed class PageRun(Page first, Action<string>? transcript = null)
             Settings = settings,
         };
         var grid = await LocalVaultGrid.BringUpAsync(
-            options,
+            isShared ? options with { Nodes = 3, Custody = KeyCustody.Shared } : options,
             KeyId.Parse("treasury"),
             TimeProvider.System,
             TestContext.Current.CancellationToken
@@ -89,12 +89,12 @@ internal sealed class PageRun(Page first, Action<string>? transcript = null)
 
     private async Task<string?> FirstFaultAsync(DirectoryInfo folder)
     {
-        var pages = WithFreePorts();
+        var pages = WithFreePorts().ConvertAll(SmallGrid.Fit);
         var blocks = pages.SelectMany(page => page.Steps(pages)).ToList();
         if (blocks.Count == 0)
             return null;
 
-        await using var grid = pages[0].Needs("grid") is { } needs ? await BringUpAsync(needs) : null;
+        await using var grid = pages[0].Needs("grid") is { } needs ? await BringUpAsync(needs, SmallGrid.NeedsSharedKey(pages[0])) : null;
         if (grid is not null)
             blocks.InsertRange(0, Page.Named("development.md").Blocks().Where(block => block.Has("prelude")));
 
