@@ -2,6 +2,9 @@
 # nothing depends on who is faster. Every run, and all that they type, is a line of the file 'typed'.
 mkdir terminals
 
+# No approver opens the browser of whoever runs the tests.
+ln -s "$(type -P true)" terminals/xdg-open
+
 # sit WHO [OPTION…]: starts their run, and has them take their first turn.
 sit() {
   local name=${1/\//-}
@@ -10,7 +13,7 @@ sit() {
   touch terminals/$name/screen
   ln -s "$PWD/setup" terminals/$name/stick
   echo "run $1" >>typed
-  env -u VAULTGRID_PASSPHRASE_FILE -u VAULTGRID_TOLD_FILE TERM=dumb BROWSER=true script -qfc \
+  env --default-signal=INT -u VAULTGRID_PASSPHRASE_FILE -u VAULTGRID_TOLD_FILE TERM=dumb PATH="$PWD/terminals:$PATH" script -qfc \
     "vaultgrid grid init terminals/$name/stick --as $1 --home homes/$name --stay --unsafe-fast-passphrase ${*:2}; echo left with \$?" \
     /dev/null <>terminals/$name/keyboard &>>terminals/$name/screen 8>&- 9<&- &
   attend $1 0
@@ -43,7 +46,7 @@ attend() {
 }
 
 answer_until() {
-  local shown answered='' prompt
+  local shown answered='' prompt start=$SECONDS
   until shown=$(screen_of $1 $2) && [[ $shown =~ $3 ]]; do
     prompt=${shown##*$'\n'}
     if [ "$shown" != "$answered" ]; then
@@ -55,6 +58,9 @@ answer_until() {
       esac
     fi
     answered=$shown
+
+    # Just before the tests give the block up, which would show no screen.
+    ((SECONDS - start < 280)) || { echo "$shown"; return 1; }
     sleep 0.2
   done
 }
