@@ -8,7 +8,6 @@ import { Checks } from "./check.mjs";
 
 const { library, step, url, token, node, chainId, payee, stranger } = JSON.parse(readFileSync(process.argv[2], "utf8"));
 const checks = new Checks();
-const patience = 300_000;
 const ether = ethers.parseEther("1");
 const domain = { name: "Desk", version: "1", chainId, verifyingContract: payee };
 const types = { Note: [{ name: "text", type: "string" }, { name: "number", type: "uint256" }] };
@@ -36,7 +35,7 @@ async function withEthers() {
 
 async function withViem() {
   const chain = defineChain({ id: chainId, name: "local", nativeCurrency: { name: "Ether", symbol: "ETH", decimals: 18 }, rpcUrls: { default: { http: [url] } } });
-  const transport = http(url, { fetchOptions: { headers: { authorization: `Basic ${btoa(`desk:${token}`)}` } }, timeout: patience });
+  const transport = http(url, { fetchOptions: { headers: { authorization: `Basic ${btoa(`desk:${token}`)}` } }, timeout: 0 });
   const client = createWalletClient({ chain, transport, ccipRead: false }).extend(publicActions);
   const [account] = await client.getAddresses();
   return {

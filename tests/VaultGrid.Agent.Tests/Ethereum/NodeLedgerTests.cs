@@ -26,8 +26,8 @@ public sealed class NodeLedgerTests(AgentGrid grid)
             MaxPriorityFeePerGas = 1,
             Authorizations = [unsigned with { Signature = (isOwn ? key : stranger).Sign(unsigned.SigningHash.ToArray()) }],
         };
-        var journal = SendJournal.Open("nothing-is-stored").Value;
-        journal.Note(SendRecord.FromJson(SendRecordTests.Version1)! with { Wallet = null, Transaction = transaction });
+        var journal = SendJournal.Open(grid.NewFolder()).Value;
+        journal.Store(SendRecord.FromJson(SendRecordTests.Version1)! with { Wallet = null, Transaction = transaction });
 
         var ledger = new NodeLedger(chain.Client, EthereumAddress.Of(key.PublicKey), journal, time);
 

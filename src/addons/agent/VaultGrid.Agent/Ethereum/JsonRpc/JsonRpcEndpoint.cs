@@ -18,7 +18,7 @@ internal sealed class JsonRpcEndpoint(Func<RpcCall, Task<RpcResult<JsonNode?>>> 
 
     private static readonly JsonDocumentOptions Strict = new() { AllowDuplicateProperties = false };
 
-    // viem gives up after 10 seconds without headers.
+    // Well within the 10 seconds after which some clients give up on a silent connection.
     private static readonly TimeSpan Heartbeat = TimeSpan.FromSeconds(3);
 
     /// <summary>True begins a slow answer with spaces, which JSON ignores, so that clients and proxies go on waiting for it.</summary>

@@ -14,15 +14,11 @@ internal sealed class AccountSender
     /// <summary>The most sends that may hold nonces, and the most unconfirmed ones that are remembered.</summary>
     private const int RecordLimit = 1024;
 
-    // The sends with the lowest nonces hold up the others.
-    private const int WatchedForRejection = 16;
-
-    private static readonly TimeSpan BetweenWatches = TimeSpan.FromSeconds(10);
-
     private readonly AgentCore _core;
     private readonly EthereumAddress _address;
     private readonly SendJournal _journal;
     private readonly SendCallers _callers;
+    private readonly UnattendedSends _unattended;
     private readonly ToldCounts _told;
     private readonly GivenNonces _given;
     private readonly RecentPayments _recent;
@@ -33,7 +29,6 @@ internal sealed class AccountSender
     private readonly Channel<bool> _turn = Channel.CreateBounded<bool>(1);
     private volatile WalletLedger? _walletLedger;
     private string? _hindrance;
-    private long _watched;
 
     public AccountSender(
         AgentCore core,
@@ -48,6 +43,7 @@ internal sealed class AccountSender
 
         // Without a grid the keys are a device's, whose user confirms each call.
         _callers = new SendCallers(journal, callsWait: core.Waits.Patience > TimeSpan.Zero || core.Grid is null);
+        _unattended = new UnattendedSends(core, address, journal, _callers, recent, LedgerOf);
         (_told, _given) = (told, new GivenNonces(core, recent, IsAwaitingApprovalAsync, FirstFreeAsync));
         _ownLedger = new NodeLedger(node, address, journal, core.Time);
         _walletAccount = new(
@@ -83,25 +79,22 @@ internal sealed class AccountSender
         }
         finally
         {
-            _callers.Leave(call);
+            if (_callers.Leave(call))
+                _core.Log($"ethereum: the caller of nonce {call.AwaitedNonce} of {_address} has hung up: its timeout may be too short");
         }
     }
 
     /// <summary>
-    /// Frees the nonces of rejected sends, forgets what is settled or has expired, and offers again what the node has lost.
+    /// Looks after sends without a caller, forgets what is settled or has expired, and offers again what the node has lost.
     /// </summary>
-    public async Task FollowAsync(CancellationToken cancellationToken)
+    public async Task FollowAsync(AgentKey key, CancellationToken cancellationToken)
     {
-        var rejected = await FindRejectedAsync(cancellationToken);
+        var seen = await _unattended.LookAsync(cancellationToken);
         await _turn.Writer.WriteAsync(true, cancellationToken);
         try
         {
-            foreach (var record in _journal.All.Where(rejected.Contains))
-            {
-                _journal.Store(record.RejectedAt(_core.Time.GetUtcNow()));
-                await LedgerOf(record).ReleaseAsync(record.Id);
-                _core.Log($"ethereum: request {record.Filed.Id} is rejected, and nonce {record.Nonce} of {_address} is free");
-            }
+            foreach (var (record, request) in seen)
+                await _unattended.SettleAsync(record, request, key);
 
             var (all, now) = (_journal.All, _core.Time.GetUtcNow());
             var expired = all.Where(record => record.State != SendState.Answered && record.Expires < now);
@@ -177,7 +170,12 @@ internal sealed class AccountSender
                 RefusalCode.WalletLimit,
                 $"{_address} has {RecordLimit} sends under way: repeat this when some are mined, or give the 'nonce' that is due"
             );
-        return (await FindLedgerAsync(since)).Is(out var ledger, out var refusal) ? await AttemptWith(ledger).BeginAsync() : refusal;
+        if (!(await FindLedgerAsync(since)).Is(out var ledger, out var refusal))
+            return refusal;
+        var attempt = AttemptWith(ledger);
+        if (call.Transaction.Nonce is null)
+            await _unattended.MakeWayAsync(attempt);
+        return await attempt.BeginAsync();
     }
 
     private async Task<bool> IsAwaitingApprovalAsync(ulong nonce)
@@ -186,22 +184,6 @@ internal sealed class AccountSender
         return _walletLedger is { } wallet
             ? (await wallet.NoncesAsync(PaymentStates.Unsigned)).Is(out var unsigned, out _) && unsigned.Contains(nonce)
             : _journal.All.Exists(record => record.State == SendState.Filed && record.Nonce == nonce);
-    }
-
-    // Nobody may ever repeat a rejected call.
-    private async Task<HashSet<SendRecord>> FindRejectedAsync(CancellationToken cancellationToken)
-    {
-        var rejected = new HashSet<SendRecord>(ReferenceEqualityComparer.Instance);
-        if (_core.Time.GetElapsedTime(_watched) < BetweenWatches)
-            return rejected;
-        _watched = _core.Time.GetTimestamp();
-        foreach (var record in _journal.All.Where(record => record.State == SendState.Filed).Take(WatchedForRejection))
-        {
-            if ((await _core.Waits.LookAsync(record.Filed.Id, cancellationToken))?.Refusal?.Code == RefusalCode.RequestRejected.Name())
-                rejected.Add(record);
-        }
-
-        return rejected;
     }
 
     private INonceLedger LedgerOf(SendRecord record) => record.Wallet is { } name ? WalletOf(name) : _ownLedger;

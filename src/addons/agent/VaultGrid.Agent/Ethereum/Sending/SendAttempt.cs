@@ -21,11 +21,11 @@ internal sealed class SendAttempt(
     long since
 )
 {
+    /// <summary>How long a caller without an answer has to repeat its call, and approvers have beyond the delays of the rules.</summary>
+    public static readonly TimeSpan Day = TimeSpan.FromDays(1);
+
     // How long the wallet keeps the nonce of an agent that dies between reserving and signing.
     private static readonly TimeSpan OwnCallLife = TimeSpan.FromMinutes(10);
-
-    // How long a caller without an answer has to repeat its call, and approvers have beyond the delays of the rules.
-    private static readonly TimeSpan Day = TimeSpan.FromDays(1);
 
     // Clocks of agent, silos and enclaves differ a little.
     private static readonly TimeSpan LongestLife = Request.LongestLife - TimeSpan.FromMinutes(5);
@@ -39,6 +39,9 @@ internal sealed class SendAttempt(
 
     /// <summary>Makes a new payment.</summary>
     public Task<RpcResult<Hash256>> BeginAsync() => SignAnewAsync(earlier: null);
+
+    /// <summary>True if the rules may let the agent sign it without people.</summary>
+    public async Task<bool> NeedsNobodyAsync() => (await call.PriceAsync()).Is(out var priced, out _) && MayTakeOwnCall(priced);
 
     /// <summary>Goes on with the send that the call repeats. Null if that has not paid and never will.</summary>
     public async Task<RpcResult<Hash256>?> RepeatAsync(SendRecord record)
@@ -106,7 +109,7 @@ internal sealed class SendAttempt(
         return isFrozen && signed is not null ? await OfferAsync(record, signed) : await SignAnewAsync(record);
     }
 
-    private static SignedEthereumTransaction SignedOf(SignResult result) =>
+    public static SignedEthereumTransaction SignedOf(SignResult result) =>
         EthereumTransaction.DecodeSigned(((SignResult.Signed)result).Transaction!.Value.Span).Value;
 
     private static Refusal Contested(SendRecord record) =>
@@ -114,6 +117,9 @@ internal sealed class SendAttempt(
             RefusalCode.ChainUnavailable,
             $"an earlier try of this call has nonce {record.Nonce}, as has another transaction now: repeat the call when that is mined"
         );
+
+    private bool MayTakeOwnCall(EthereumTransaction priced) =>
+        call.Account.MayTakeOwnCall(priced, new RuleClaim { Caller = core.Client?.Name, Now = Now });
 
     // The rejection is only the relay's word, which may have sent the approved transaction itself.
     private async Task<RpcResult<Hash256>> EndRejectedAsync(SendRecord record, Refusal rejection) =>
@@ -161,7 +167,7 @@ internal sealed class SendAttempt(
         NameInPurpose(earlier);
 
         // A hopeless call would leave a send in doubt for nothing.
-        if (!call.Account.MayTakeOwnCall(priced, new RuleClaim { Caller = core.Client?.Name, Now = Now }))
+        if (!MayTakeOwnCall(priced))
             return await FileAsync(priced, earlier);
 
         if (!(await ReserveAsync(priced, earlier, OwnCallLife)).Is(out var record, out var refusal))
@@ -247,14 +253,8 @@ internal sealed class SendAttempt(
 
     private RpcResult<Hash256> Accept(SendRecord record, Hash256 hash)
     {
-        journal.Note(record with { State = SendState.Accepted, Hash = hash, Rival = null, Delivery = call.Rpc.Delivery });
-        recent.Note(record.Intent, hash, wasApproved: !record.Request.IsEmpty, record.GivenNonce < record.Nonce ? record.GivenNonce : null);
-        foreach (var replaced in journal.All.Where(other => other.Nonce == record.Nonce && other.Id != record.Id))
-        {
-            journal.Change(replaced.Id, other =>
-                other.State == SendState.Answered ? null : other with { State = SendState.Unconfirmed, Hash = null, Rival = hash }
-            );
-        }
+        journal.Accept(record with { Delivery = call.Rpc.Delivery }, hash);
+        recent.Note(record, hash);
 
         // The wallet follows its payments itself.
         call.Rpc.Delivery.WhenSent(() =>

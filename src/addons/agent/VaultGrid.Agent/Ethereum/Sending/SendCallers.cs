@@ -7,6 +7,7 @@ internal sealed class SendCallers(SendJournal journal, bool callsWait)
 {
     private readonly Lock _lock = new();
     private readonly Dictionary<(Hash256 Intent, ulong Nonce), AccountCall> _waiting = [];
+    private readonly HashSet<(Hash256 Intent, ulong Nonce)> _hungUp = [];
 
     /// <summary>The send that a call repeats or waits for; null for a new payment, or if a later call has taken the send over.</summary>
     /// <param name="call">The call.</param>
@@ -41,16 +42,41 @@ internal sealed class SendCallers(SendJournal journal, bool callsWait)
         call.Await(nonce);
         call.Rpc.Delivery.HoldUp();
         lock (_lock)
+        {
             _waiting[(call.Transaction.Intent, nonce)] = call;
+            _hungUp.Remove((call.Transaction.Intent, nonce));
+        }
     }
 
-    public void Leave(AccountCall call)
+    /// <returns>True if the call has hung up on a send that awaits approval.</returns>
+    public bool Leave(AccountCall call)
     {
+        if (call.AwaitedNonce is not { } nonce)
+            return false;
+        var send = (call.Transaction.Intent, nonce);
         lock (_lock)
         {
-            if (call.AwaitedNonce is { } nonce && _waiting.GetValueOrDefault((call.Transaction.Intent, nonce)) == call)
-                _waiting.Remove((call.Transaction.Intent, nonce));
+            if (_waiting.GetValueOrDefault(send) != call)
+                return false;
+            _waiting.Remove(send);
+            if (call.Rpc.Delivery.IsLost)
+                _hungUp.Add(send);
+            _hungUp.IntersectWith(journal.Filed.Select(record => (record.Intent, record.Nonce)));
+            return _hungUp.Contains(send);
         }
+    }
+
+    public bool IsAwaited(SendRecord record)
+    {
+        lock (_lock)
+            return WaiterOf(record.Intent, record.Nonce) is not null;
+    }
+
+    /// <summary>True if the last caller of a send hung up, and so never heard of its request. A restart forgets that.</summary>
+    public bool HasHungUp(SendRecord record)
+    {
+        lock (_lock)
+            return _hungUp.Contains((record.Intent, record.Nonce));
     }
 
     private AccountCall? WaiterOf(Hash256 intent, ulong nonce) =>

@@ -57,7 +57,7 @@ internal sealed class SendFollower : IDisposable
             else if (chain is null || chain.Node.Refusal is not null)
                 continue;
             else if (_senders.Of(chain, account.Address).Is(out var sender, out refusal))
-                await sender.FollowAsync(stopping);
+                await sender.FollowAsync(_core.Keys.Current(account.Key), stopping);
             else
                 troubles.Add(refusal.Detail);
         }

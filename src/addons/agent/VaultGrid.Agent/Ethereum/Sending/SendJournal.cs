@@ -19,6 +19,9 @@ internal sealed class SendJournal
         }
     }
 
+    /// <summary>Those that await approval, or their sending after it.</summary>
+    public List<SendRecord> Filed => All.FindAll(record => record.State == SendState.Filed);
+
     /// <summary>Opens a journal. A damaged file isn't skipped: the payment in it could be made again.</summary>
     public static Outcome<SendJournal> Open(string directory)
     {
@@ -49,11 +52,18 @@ internal sealed class SendJournal
         }
     }
 
-    /// <summary>Changes a record in memory alone. For what the agent finds out again after a restart.</summary>
-    public SendRecord Note(SendRecord record)
+    /// <summary>The node or the wallet has a send, which replaces all others with its nonce.</summary>
+    public void Accept(SendRecord record, Hash256 hash)
     {
+        // In memory alone: the agent finds that out again after a restart.
         lock (_lock)
-            return _records[record.Id] = record;
+            _records[record.Id] = record with { State = SendState.Accepted, Hash = hash, Rival = null };
+        foreach (var replaced in All.Where(other => other.Nonce == record.Nonce && other.Id != record.Id))
+        {
+            Change(replaced.Id, other =>
+                other.State == SendState.Answered ? null : other with { State = SendState.Unconfirmed, Hash = null, Rival = hash }
+            );
+        }
     }
 
     /// <summary>Changes a record as it is now, unless it is gone. A change to null removes it.</summary>

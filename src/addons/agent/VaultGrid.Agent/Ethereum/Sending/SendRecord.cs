@@ -25,6 +25,8 @@ internal enum SendState
 /// <summary>What the agent remembers of one <c>eth_sendTransaction</c>. Its nonce never changes, so it pays at most once.</summary>
 internal sealed record SendRecord
 {
+    public const string IdPrefix = "rpc-";
+
     private const int Version = 1;
 
     // Forgetting an older one only makes the agent doubt where it could have known.
@@ -77,7 +79,7 @@ internal sealed record SendRecord
     /// <summary>The signed form of <see cref="Transaction"/>, if it was offered.</summary>
     public SignedEthereumTransaction? Signed => Offered.LastOrDefault(signed => signed.Transaction.SigningHash == Transaction.SigningHash);
 
-    public static string NewId() => "rpc-" + RandomNumberGenerator.GetHexString(24, lowercase: true);
+    public static string NewId() => IdPrefix + RandomNumberGenerator.GetHexString(24, lowercase: true);
 
     public bool Is(Hash256 intent, ulong? nonce) => Intent == intent && (nonce ?? Nonce) == Nonce;
 

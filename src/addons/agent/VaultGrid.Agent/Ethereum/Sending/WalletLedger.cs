@@ -53,6 +53,15 @@ internal sealed class WalletLedger(IWallet wallet, string account, EthereumAddre
         return held;
     }
 
+    /// <summary>The ids of the newest signed payments that wait behind a nonce; none if the grid doesn't say.</summary>
+    public async Task<List<string>> SignedBehindAsync(ulong nonce)
+    {
+        var query = new PaymentQuery { State = PaymentStates.Signed, Limit = PageQuery.LimitMax };
+        return (await wallet.ListPaymentsAsync(account, query, CancellationToken.None)).Is(out var page, out _)
+            ? [.. page.Items.Where(payment => payment.Nonce > (long)nonce).Select(payment => payment.Id)]
+            : [];
+    }
+
     public async Task<Outcome<ulong>> NextAsync(EthereumTransaction transaction, long since) =>
         (await wallet.PreviewAsync(account, OrderOf(SendRecord.NewId(), transaction), CancellationToken.None)).Then(payment =>
             NonceOf(payment, transaction, null)

@@ -43,6 +43,10 @@ internal sealed class RecentPayments
         }
     }
 
+    /// <summary>The same for a send.</summary>
+    public void Note(SendRecord send, Hash256 transaction) =>
+        Note(send.Intent, transaction, wasApproved: !send.Request.IsEmpty, send.GivenNonce < send.Nonce ? send.GivenNonce : null);
+
     /// <summary>The transaction that got a later nonce than its call gave; null if there is none.</summary>
     public Hash256? FindMoved(Hash256 intent, ulong given) =>
         LastOf(payment => payment.Intent == intent && payment.MovedFrom == given)?.Transaction;
