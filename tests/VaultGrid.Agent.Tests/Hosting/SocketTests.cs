@@ -43,6 +43,24 @@ public sealed class SocketTests : IDisposable
     }
 
     [Fact]
+    public async Task Http_at_a_socket_needs_no_token_and_refuses_another_user()
+    {
+        Assert.SkipUnless(Environment.IsPrivilegedProcess, "only root can be another user");
+        await using var host = new AgentHost(null, null, TimeProvider.System, _log.Enqueue);
+        host.ServeHttp(
+            new HttpFrontEnd("test", new UnixDomainSocketEndPoint(SocketPath), (_, _) => Task.CompletedTask) { TakesGet = true }
+        );
+        await host.StartAsync(Cancel);
+        Assert.Equal(0, (await Command.RunAsync("chmod", ["-R", "a+rwX", _folder])).ExitCode);
+        string[] call = ["-s", "-w", "%{http_code}", "--noproxy", "*", "--unix-socket", SocketPath, "http://localhost/"];
+
+        var own = await Command.RunAsync("curl", call);
+        var other = await Command.RunAsync("setpriv", ["--reuid=65534", "--regid=65534", "--clear-groups", "curl", .. call], _folder);
+
+        Assert.Equal(("200", "000"), (own.Output, other.Output));
+    }
+
+    [Fact]
     public async Task Second_agent_leaves_the_first_its_socket()
     {
         await using var first = Serve();

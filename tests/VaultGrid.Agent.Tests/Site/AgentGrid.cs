@@ -1,6 +1,9 @@
 using System.Collections.Concurrent;
+using System.Net;
 using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
 using VaultGrid.Model.Certificates;
+using CertificateRequest = System.Security.Cryptography.X509Certificates.CertificateRequest;
 
 namespace VaultGrid.Agent.Tests;
 
@@ -26,6 +29,8 @@ public sealed partial class AgentGrid : IAsyncLifetime
 
     public string CertificatesFolder => Path.Combine(Folder, "certificates");
 
+    public BitcoinFaucet Bitcoin { get; } = new();
+
     public TlsIdentity Desk { get; private set; } = null!;
 
     public IVaultGrid Client => _client;
@@ -49,9 +54,11 @@ public sealed partial class AgentGrid : IAsyncLifetime
             {
                 ["VaultGrid:Grains:Sessions:Presign"] = "2",
                 ["VaultGrid:Grains:SharedKeys:Pool"] = "2",
+                ["VaultGrid:Webhooks:Authorities"] = WriteReceiver(),
+                ["VaultGrid:Webhooks:PrivateNetworks:0"] = "127.0.0.1/32",
             },
         };
-        Local = await LocalVaultGrid.BringUpAsync(options, null, TimeProvider.System, Cancel);
+        Local = await LocalVaultGrid.BringUpAsync(await WithBitcoinAsync(options), null, TimeProvider.System, Cancel);
         Desk = Local.Ceremony.Client("desk", ClientClaims.Of(_claimed.Select(id => new DomainClaim(id, DomainOperations.All))).Value);
         _client = Local.Connect(Desk, retries: 2);
         await Local.Requests.GrantAsync(
@@ -152,7 +159,31 @@ public sealed partial class AgentGrid : IAsyncLifetime
         Desk?.Dispose();
         if (Local is not null)
             await Local.DisposeAsync();
+        await Bitcoin.DisposeAsync();
         Directory.Delete(Folder, recursive: true);
+    }
+
+    private async Task<LocalGridOptions> WithBitcoinAsync(LocalGridOptions options)
+    {
+        await Bitcoin.InitializeAsync();
+        var chain = Bitcoin.Settings();
+        (chain.Confirmations, chain.FallbackFeeRate, chain.PollInterval) = (1, 20, TimeSpan.FromSeconds(1));
+        return Bitcoin.Node.IsInstalled ? options.WithChain("regtest", chain) : options;
+    }
+
+    // The key and the certificate of a webhook's receiver.
+    private string WriteReceiver()
+    {
+        using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+        var names = new SubjectAlternativeNameBuilder();
+        names.AddIpAddress(IPAddress.Loopback);
+        var request = new CertificateRequest("CN=receiver", key, HashAlgorithmName.SHA256) { CertificateExtensions = { names.Build() } };
+        var now = TimeProvider.System.GetUtcNow();
+        using var certificate = request.CreateSelfSigned(now.AddDays(-1), now.AddDays(1));
+        var file = Path.Combine(Folder, "receiver.pem");
+        DurableFile.Write(file, certificate.ExportCertificatePem());
+        DurableFile.Write(Path.ChangeExtension(file, "key"), key.ExportPkcs8PrivateKeyPem());
+        return file;
     }
 
     private string CopyPins(string folder)

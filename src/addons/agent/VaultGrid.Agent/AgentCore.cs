@@ -23,14 +23,7 @@ public sealed class AgentCore : IAsyncDisposable
         TimeProvider time,
         Action<string> log
     )
-        : this(
-            new KeyDirectory(grid, identity, authorities, time, pins).WithSharedKeys(),
-            grid,
-            identity.Certificate.Identity,
-            settings,
-            time,
-            log
-        ) { }
+        : this(new KeyDirectory(grid, identity, authorities, time, pins).WithSharedKeys(), grid, identity, settings, time, log) { }
 
     /// <summary>The same for keys that need no grid, and have no approvers.</summary>
     public AgentCore(KeyDirectory keys, AgentSettings settings, TimeProvider time, Action<string> log)
@@ -39,19 +32,19 @@ public sealed class AgentCore : IAsyncDisposable
     private AgentCore(
         KeyDirectory directory,
         IVaultGrid? grid,
-        CertificateIdentity? client,
+        TlsIdentity? identity,
         AgentSettings settings,
         TimeProvider time,
         Action<string> log
     )
     {
-        (Grid, Client, Verifier, StateDirectory, Time, Log) = (grid, client, directory.Verifier, settings.StateDirectory, time, log);
+        (Grid, Identity, Verifier, StateDirectory, Time, Log) = (grid, identity, directory.Verifier, settings.StateDirectory, time, log);
         _stateLock = LockState(StateDirectory);
         var requests = Path.Combine(StateDirectory, "requests");
         try
         {
             Memory = new KeyMemory(Path.Combine(StateDirectory, "pairs.json"), wasUsed: Directory.Exists(requests));
-            Requests = new AttendedRequests(grid, new RequestStore(requests, settings.RequestLimit, time, log), client?.Uri ?? "", log);
+            Requests = new AttendedRequests(grid, new RequestStore(requests, settings.RequestLimit, time, log), Client?.Uri ?? "", log);
         }
         catch
         {
@@ -70,7 +63,7 @@ public sealed class AgentCore : IAsyncDisposable
     public GridVerifier? Verifier { get; }
 
     /// <summary>The grid's client; null without a grid.</summary>
-    public CertificateIdentity? Client { get; }
+    public CertificateIdentity? Client => Identity?.Certificate.Identity;
 
     public TimeProvider Time { get; }
 
@@ -86,6 +79,8 @@ public sealed class AgentCore : IAsyncDisposable
     public ApprovalWaits Waits { get; }
 
     internal KeyMemory Memory { get; }
+
+    internal TlsIdentity? Identity { get; }
 
     /// <summary>
     /// Signs by the client's own call if the key permits it. Otherwise the call files a request and waits as long as it may, and the same

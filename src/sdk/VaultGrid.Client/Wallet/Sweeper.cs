@@ -13,7 +13,7 @@ public sealed class Sweeper
     private readonly OwnCallPayer _payer;
     private readonly GridVerifier? _verifier;
 
-    private Sweeper(IVaultGrid grid, OwnCallPayer payer, GridVerifier? verifier) => (_grid, _payer, _verifier) = (grid, payer, verifier);
+    internal Sweeper(IVaultGrid grid, OwnCallPayer payer, GridVerifier? verifier) => (_grid, _payer, _verifier) = (grid, payer, verifier);
 
     private WalletAccountStatus Account => _payer.Account;
 

@@ -8,6 +8,8 @@ internal sealed class HttpGate(HttpFrontEnd frontEnd, AccessToken? token, TimePr
 {
     public static readonly TimeSpan Timeout = TimeSpan.FromSeconds(60);
 
+    private readonly string[] _methods = frontEnd.TakesGet ? [HttpMethods.Get, HttpMethods.Post] : [HttpMethods.Post];
+
     public async Task ServeAsync(HttpContext http, BodyRoom room)
     {
         http.Response.Headers.CacheControl = "no-store";
@@ -57,7 +59,7 @@ internal sealed class HttpGate(HttpFrontEnd frontEnd, AccessToken? token, TimePr
         host.Equals("localhost", StringComparison.OrdinalIgnoreCase)
         || (IPAddress.TryParse(host, out var address) && IPAddress.IsLoopback(address));
 
-    private static async Task RefuseAsync(HttpResponse response, int status, string reason)
+    private async Task RefuseAsync(HttpResponse response, int status, string reason)
     {
         if (response.HasStarted)
         {
@@ -70,7 +72,7 @@ internal sealed class HttpGate(HttpFrontEnd frontEnd, AccessToken? token, TimePr
         if (status == StatusCodes.Status401Unauthorized)
             response.Headers.WWWAuthenticate = "Bearer, Basic realm=\"vaultgrid\"";
         if (status == StatusCodes.Status405MethodNotAllowed)
-            response.Headers.Allow = HttpMethods.Post;
+            response.Headers.Allow = string.Join(", ", _methods);
         await response.WriteAsync(reason + "\n", CancellationToken.None);
     }
 
@@ -81,15 +83,15 @@ internal sealed class HttpGate(HttpFrontEnd frontEnd, AccessToken? token, TimePr
             return (StatusCodes.Status403Forbidden, "the agent takes no calls from web pages");
 
         // A page can point its own name at this machine (DNS rebinding). With TLS the certificate stops that.
-        if (!request.IsHttps && !IsLoopback(request.Host.Host))
+        if (frontEnd.SocketPath is null && !request.IsHttps && !IsLoopback(request.Host.Host))
             return (StatusCodes.Status403Forbidden, "without TLS, the Host header must be localhost or a loopback address");
-        if (!frontEnd.ChecksCredentials && token?.Admits(request.Headers.Authorization.ToString()) != true)
+        if (frontEnd.NeedsToken && token?.Admits(request.Headers.Authorization.ToString()) != true)
             return (
                 StatusCodes.Status401Unauthorized,
                 "send the token of --token-file as a bearer token, or as the password of basic authentication"
             );
-        if (!HttpMethods.IsPost(request.Method))
-            return (StatusCodes.Status405MethodNotAllowed, "expected POST");
+        if (!_methods.Contains(request.Method, StringComparer.OrdinalIgnoreCase))
+            return (StatusCodes.Status405MethodNotAllowed, $"expected {string.Join(" or ", _methods)}");
         return request.ContentLength > frontEnd.BodyLimit
             ? (StatusCodes.Status413PayloadTooLarge, $"a body has at most {frontEnd.BodyLimit} bytes")
             : null;

@@ -1,6 +1,7 @@
 using System.Net.Security;
 using System.Net.Sockets;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Connections.Features;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.AspNetCore.Server.Kestrel.Https;
@@ -9,7 +10,7 @@ using Microsoft.Extensions.Hosting;
 
 namespace VaultGrid.Agent;
 
-/// <summary>One TCP port of the agent. It reads no configuration, so no variable can open another.</summary>
+/// <summary>One HTTP listener of the agent. It reads no configuration, so no variable can open another.</summary>
 internal sealed class HttpServer(WebApplication application) : IAsyncDisposable
 {
     private const int ConnectionLimit = 1024,
@@ -30,11 +31,17 @@ internal sealed class HttpServer(WebApplication application) : IAsyncDisposable
         CancellationToken cancellationToken
     )
     {
+        var socket = frontEnd.SocketPath is { } path ? SocketFile.Listen(path) : null;
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions { ContentRootPath = AppContext.BaseDirectory });
         builder.Services.AddSingleton<IHostLifetime, NoSignals>().AddSingleton(_ => new BodyRoom(frontEnd.BodyLimit));
         builder
             .WebHost.UseKestrelCore()
-            .UseSockets(sockets => sockets.MaxReadBufferSize = ReadAhead)
+            .UseSockets(sockets =>
+            {
+                sockets.MaxReadBufferSize = ReadAhead;
+                if (socket is not null)
+                    sockets.CreateBoundListenSocket = _ => socket;
+            })
             .ConfigureKestrel(kestrel =>
             {
                 kestrel.AddServerHeader = false;
@@ -43,7 +50,7 @@ internal sealed class HttpServer(WebApplication application) : IAsyncDisposable
                 kestrel.Limits.MaxRequestBodySize = frontEnd.BodyLimit;
                 kestrel.Limits.MaxRequestHeadersTotalSize = HeadersLimit;
                 kestrel.Limits.RequestHeadersTimeout = HeadersTimeout;
-                kestrel.Listen(frontEnd.Address, listen => Configure(listen, tls));
+                kestrel.Listen(frontEnd.Address, listen => Configure(listen, socket, tls));
             });
         var application = builder.Build();
         var room = application.Services.GetRequiredService<BodyRoom>();
@@ -69,10 +76,12 @@ internal sealed class HttpServer(WebApplication application) : IAsyncDisposable
         await application.DisposeAsync();
     }
 
-    private static void Configure(ListenOptions listen, ServerCertificate? tls)
+    private static void Configure(ListenOptions listen, Socket? socket, ServerCertificate? tls)
     {
         listen.Protocols = HttpProtocols.Http1;
-        if (tls is not null)
+        if (socket is not null)
+            AdmitOnly(listen, SocketFile.UserOf(socket));
+        else if (tls is not null)
             listen.UseHttps(
                 new TlsHandshakeCallbackOptions
                 {
@@ -80,6 +89,15 @@ internal sealed class HttpServer(WebApplication application) : IAsyncDisposable
                 }
             );
     }
+
+    private static void AdmitOnly(ListenOptions listen, uint owner) =>
+        listen.Use(next =>
+            connection =>
+            {
+                var peer = SocketFile.UserOf(connection.Features.Get<IConnectionSocketFeature>()!.Socket);
+                return SocketFile.Admits(owner, peer) ? next(connection) : Task.CompletedTask;
+            }
+        );
 
     /// <summary>Leaves signals to the program, which stops all listeners together.</summary>
     private sealed class NoSignals : IHostLifetime

@@ -11,13 +11,14 @@ internal static class SocketFile
         SolSocket = 1,
         SoPeerCred = 17;
 
-    private const string Hint = "give --socket another path";
+    private const uint Root = 0;
+    private const string Hint = "give the socket another path";
 
     /// <summary>Listens at a path, in the place of a socket that a killed process left there. Disposing removes the file.</summary>
     public static Socket Listen(string path)
     {
         if (!OperatingSystem.IsLinux())
-            throw new AgentStartException("the agent's socket needs Linux", "leave out --socket");
+            throw new AgentStartException("the agent's socket needs Linux", "serve only ports");
         if (Encoding.UTF8.GetByteCount(path) > PathLimit)
             throw new AgentStartException($"{path} is longer than the {PathLimit} bytes that a socket's path may have", Hint);
         if (!Directory.Exists(Path.GetDirectoryName(path)))
@@ -48,6 +49,9 @@ internal static class SocketFile
             ? MemoryMarshal.Read<uint>(credentials[4..])
             : throw new IOException("The kernel did not say who connected.");
     }
+
+    /// <summary>Root could become the owner anyway, and the master process of a server such as nginx is root.</summary>
+    public static bool Admits(uint owner, uint peer) => peer == owner || peer == Root;
 
     private static Socket NewSocket() => new(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
 

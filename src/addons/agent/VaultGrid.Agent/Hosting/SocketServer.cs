@@ -6,7 +6,6 @@ namespace VaultGrid.Agent;
 internal sealed class SocketServer : IAsyncDisposable
 {
     private const int ConnectionLimit = 1024;
-    private const uint Root = 0;
 
     private static readonly TimeSpan AfterFailure = TimeSpan.FromMilliseconds(100);
 
@@ -64,9 +63,7 @@ internal sealed class SocketServer : IAsyncDisposable
         try
         {
             await using var stream = new NetworkStream(socket, ownsSocket: true);
-
-            // Root could become the user anyway, and the master process of a server such as nginx is root.
-            if (SocketFile.UserOf(socket) is var peer && (peer == _user || peer == Root))
+            if (SocketFile.UserOf(socket) is var peer && SocketFile.Admits(_user, peer))
                 await _serve(stream, stopping);
             else
                 _log($"warning: refused a connection of user {peer}: the socket is for user {_user} alone");

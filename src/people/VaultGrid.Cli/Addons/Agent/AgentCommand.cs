@@ -6,7 +6,7 @@ namespace VaultGrid.Cli.Agents;
 internal sealed class AgentCommand()
     : LeafCommand(
         "agent",
-        "Offer this client's keys to other software: PKCS#11, Ethereum JSON-RPC, a KMS API",
+        "Offer this client's keys to other software: the wallet's REST, PKCS#11, Ethereum JSON-RPC, a KMS API",
         "vaultgrid agent --socket agent.sock --offer 1/treasury"
     )
 {

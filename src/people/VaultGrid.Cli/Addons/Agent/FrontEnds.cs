@@ -14,6 +14,7 @@ internal static class FrontEnds
     public static IReadOnlyList<FrontEndOptions> Create() =>
         [
             // In the order of '--help'.
+            new WalletRestOptions(),
             new Pkcs11Options(),
             new JsonRpcOptions(),
             new KmsOptions(),

@@ -20,7 +20,7 @@ internal static class ListenOption
             },
         };
 
-    private static IPEndPoint? EndpointOf(string text)
+    public static IPEndPoint? EndpointOf(string text)
     {
         var colon = text.LastIndexOf(':');
         if (colon < 0 || !ushort.TryParse(text.AsSpan(colon + 1), NumberStyles.None, CultureInfo.InvariantCulture, out var port))

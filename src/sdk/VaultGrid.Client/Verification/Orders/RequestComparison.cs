@@ -12,7 +12,7 @@ namespace VaultGrid.Client;
 /// <param name="policy">The policy that the request names, which no enclave obeys unless it is in force; null for a user's own key.</param>
 internal sealed class RequestComparison(WalletAccountStatus account, KeyPolicy? policy)
 {
-    private const string Book = "book";
+    public const string Book = "book";
 
     private readonly SortedSet<string> _warnings = new(StringComparer.Ordinal);
 

@@ -1,0 +1,40 @@
+using System.Net.Mime;
+using System.Text.Json;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.WebUtilities;
+using VaultGrid.Client.Operations;
+
+namespace VaultGrid.Agent.Wallets;
+
+/// <summary>An answer or a refusal in the relay's form. It is written from what was verified, so no member passes unread.</summary>
+internal sealed class RestAnswer(int status, string mediaType, byte[] json, bool isRetriable)
+{
+    public static RestAnswer Of<T>(T answer) =>
+        new(StatusCodes.Status200OK, MediaTypeNames.Application.Json, JsonOf(answer), isRetriable: false);
+
+    public static RestAnswer Refusing(Refusal refusal)
+    {
+        var status = ProblemStatus.Of(refusal.Code);
+        var code = refusal.Code.Name();
+        var problem = new ProblemDetails(
+            ProblemDetails.TypePrefix + code,
+            ReasonPhrases.GetReasonPhrase(status),
+            status,
+            refusal.Detail,
+            code
+        );
+        return new(status, ProblemDetails.MediaType, JsonOf(problem), refusal.Code.IsRetriable());
+    }
+
+    public async Task WriteAsync(HttpResponse response)
+    {
+        response.StatusCode = status;
+        response.ContentType = mediaType;
+        response.ContentLength = json.Length;
+        if (isRetriable)
+            response.Headers.RetryAfter = "1";
+        await response.Body.WriteAsync(json, response.HttpContext.RequestAborted);
+    }
+
+    private static byte[] JsonOf<T>(T value) => JsonSerializer.SerializeToUtf8Bytes(value, OperationJson.Answer<T>());
+}
