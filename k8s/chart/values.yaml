@@ -156,6 +156,23 @@ dpk:
     requests: { cpu: 100m, memory: 128Mi }
     limits: { memory: 512Mi }
 
+# Your backend with `vaultgrid agent --wallet` as its sidecar, at 127.0.0.1:8560: docs/agent.md.
+backend:
+  enabled: false
+  # The order by which each account is swept, such as { exchange: { gasAccount: gas } }.
+  sweeps: {}
+  # Your containers, which mount the volume agent-token, and their other volumes. Without any, the agent only sweeps.
+  containers: []
+  volumes: []
+  # Network rules for them. The agent reaches the relays.
+  ingress: []
+  egress: []
+  # The agent's claim, for its pins, and its resources.
+  size: 64Mi
+  resources:
+    requests: { cpu: 100m, memory: 128Mi }
+    limits: { memory: 512Mi }
+
 monitoring:
   # A PodMonitor and the alert rules, for the Prometheus Operator.
   enabled: false

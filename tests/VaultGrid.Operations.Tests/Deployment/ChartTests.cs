@@ -151,6 +151,22 @@ public sealed class ChartTests
     }
 
     [Fact]
+    public async Task A_backend_has_an_agent_beside_it_that_sweeps_and_keeps_the_key_to_itself()
+    {
+        var all = await Manifests.ChartAsync(
+            "backend.enabled=true,backend.sweeps.shop.gasAccount=gas",
+            "backend.containers[0].name=shop,backend.containers[0].image=shop:1"
+        );
+        var objects = all.Where(item => Namespace(item) == "vaultgrid-backend").ToList();
+
+        var pod = Pods(Assert.Single(objects.OfKind("Deployment"))).Single();
+        Assert.Contains("shop=/etc/agent-sweeps/shop", Container(pod, "agent")["args"]!.AsArray().GetValues<string>());
+        Assert.Equal("""{"gasAccount":"gas"}""", (string?)Assert.Single(objects.OfKind("ConfigMap"))["data"]!["shop"]);
+        Assert.Null(Container(pod, "shop")["volumeMounts"]);
+        Assert.False((bool)Container(pod, "shop")["securityContext"]!["allowPrivilegeEscalation"]!);
+    }
+
+    [Fact]
     public async Task The_sample_exchange_has_a_ledger_that_outlives_it_and_reaches_only_relays()
     {
         const string Values = "exchange.enabled=true,exchange.settings.Exchange.Accounts.ethereum.GasAccount=gas";

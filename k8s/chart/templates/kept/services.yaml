@@ -1,5 +1,5 @@
 {{- if eq .Values.part "kept" }}
-{{- range $name := list "platform" "dpk" }}
+{{- range $name := list "platform" "dpk" "backend" }}
 {{- with get $.Values $name }}
 {{- if .enabled }}
 ---
