@@ -189,6 +189,39 @@ public sealed class PolicyHistoryTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Changes_that_phones_approved_are_followed_over_gaps_and_a_removed_phone_approves_nothing()
+    {
+        TestPhone[] phones = [new(_grid.Grid.Admins[0]), new(_grid.Grid.Admins[1])];
+        var first = _policy.Hash();
+        await ChangeAsync(_policy.Next().WithOwnPasskeys(phones.Select(phone => phone.Passkey)));
+        for (var i = 0; i < 5; i++)
+            await ChangeByPhoneAsync(_policy.NextWithBook());
+        await ChangeByPhoneAsync(_policy.Next().WithOwnPasskeys([phones[0].Passkey]));
+
+        _grid.Restart("1/1");
+        await Away.AskAsync(await LessonAsync(One));
+        await Joiner.CopyKeyAsync(Away);
+
+        var key = Joiner.Inside.Key(_key);
+        Assert.True(key.Policies.HasGaps);
+        Assert.Equal(_policy.Hash(), key.Policies.CurrentHash);
+        Assert.True(PolicyLine.LeadsOn(key.Evidence, first, new()));
+        await Joiner.RefusesAsync(RefusalCode.ApprovalInvalid, ByPhone(_grid.Grid.Sign(_key, _policy), null));
+
+        PerformCall ByPhone(Request request, byte[]? document)
+        {
+            var written = RequestDocument.Of(request);
+            return new PerformCall(written.Utf8, [.. phones.Select(phone => phone.Approve(written))], document);
+        }
+
+        async Task ChangeByPhoneAsync(KeyPolicy next)
+        {
+            await One.AskAsync(ByPhone(_grid.Grid.ChangePolicy(_key, _policy, next), next.ToUtf8()));
+            _policy = next;
+        }
+    }
+
+    [Fact]
     public void Dropped_policies_of_a_key_that_the_store_lacks_are_refused()
     {
         var key = One.Inside.Key(_key);

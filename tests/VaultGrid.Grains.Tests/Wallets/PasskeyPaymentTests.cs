@@ -1,8 +1,5 @@
-using System.Buffers.Text;
 using System.Security.Cryptography;
-using System.Text;
 using VaultGrid.Model.Certificates;
-using VaultGrid.Model.Wire;
 using static VaultGrid.Client.PaymentStates;
 
 namespace VaultGrid.Grains.Tests.Wallets;
@@ -80,21 +77,6 @@ public sealed class PasskeyPaymentTests(WalletSite site) : WalletTests(site)
     private static RequestApproval Touch(ForgedCertificate passkey, RequestDocument request) =>
         Touch(passkey, ApprovalStatement.For(request.Hash));
 
-    private static RequestApproval Touch(ForgedCertificate passkey, byte[] statement)
-    {
-        const byte PresentAndVerified = 0x05;
-        var client = Encoding.UTF8.GetBytes(
-            $$"""{"type":"webauthn.get","challenge":"{{Base64Url.EncodeToString(statement)}}","origin":"{{Origin}}"}"""
-        );
-        byte[] data = [.. SHA256.HashData("vault.example"u8), PresentAndVerified, 0, 0, 0, 0];
-        var signature = ((ECDsa)passkey.Key).SignData(
-            [.. data, .. SHA256.HashData(client)],
-            HashAlgorithmName.SHA256,
-            DSASignatureFormat.Rfc3279DerSequence
-        );
-        return new RequestApproval(
-            passkey.Der,
-            new WireWriter().Fixed("VaultGrid/v1/webauthn\0"u8).Bytes(data).Bytes(client).Bytes(signature).ToArray()
-        );
-    }
+    private static RequestApproval Touch(ForgedCertificate passkey, byte[] statement) =>
+        new(passkey.Der, TestPhone.Assertion((ECDsa)passkey.Key, statement, Origin));
 }
