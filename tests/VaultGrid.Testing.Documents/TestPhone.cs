@@ -25,7 +25,11 @@ public sealed class TestPhone(ForgedCertificate admin, string origin = TestPhone
             $$"""{"type":"webauthn.get","challenge":"{{Base64Url.EncodeToString(challenge)}}","origin":"{{origin}}"}"""
         );
         byte[] data = [.. SHA256.HashData(Encoding.ASCII.GetBytes(new Uri(origin).Host)), PresentAndVerified, 0, 0, 0, 0];
-        var signature = key.SignData([.. data, .. SHA256.HashData(client)], HashAlgorithmName.SHA256, DSASignatureFormat.Rfc3279DerSequence);
+        var signature = key.SignData(
+            [.. data, .. SHA256.HashData(client)],
+            HashAlgorithmName.SHA256,
+            DSASignatureFormat.Rfc3279DerSequence
+        );
         return new WireWriter().Fixed("VaultGrid/v1/webauthn\0"u8).Bytes(data).Bytes(client).Bytes(signature).ToArray();
     }
 

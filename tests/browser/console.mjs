@@ -9,4 +9,5 @@ import './console/looking.mjs';
 import './console/reading.mjs';
 import './console/phone.mjs';
 import './console/deciding.mjs';
+import './console/enrolling.mjs';
 import './console/limits.mjs';

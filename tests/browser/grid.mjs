@@ -49,13 +49,20 @@ export async function serving(line, work) {
 }
 
 /** Starts an administrator's own approver behind the lying relay. It has their certificate, and no client's. */
-export async function startApprover(number) {
+export function startApprover(number) {
   const own = `--admin-cert admin-${number}.pem --admin-key admin-${number}.key --admin-passphrase-file passphrase`;
-  const line = `approver ${own} --grid ${lyingRelay} --grid-authorities authorities.pem --pins pins.json --port 0`;
-  const service = spawn(program, line.split(' '), {
-    env: { ...process.env, VAULTGRID_CONTEXT: `admin-${number}/context.json` },
-    stdio: ['ignore', 'pipe', 'inherit'],
-  });
+  return runApprover(`${own} --port 0`, { ...process.env, VAULTGRID_CONTEXT: `admin-${number}/context.json` });
+}
+
+/** Starts a host for the phones of two administrators. It has a client's key, and none of theirs. */
+export function startPhoneHost(at, address) {
+  const files = '--tls-cert phones.pem --tls-key phones.key --for admin-1.pem --for admin-2.pem';
+  return runApprover(`--origin ${at} --listen ${address} ${files}`, env);
+}
+
+async function runApprover(options, variables) {
+  const line = `approver ${options} --grid ${lyingRelay} --grid-authorities authorities.pem --pins pins.json`;
+  const service = spawn(program, line.split(' '), { env: variables, stdio: ['ignore', 'pipe', 'inherit'] });
   for await (const printed of createInterface(service.stdout))
     if (printed.startsWith('console:')) return { address: new URL(printed.split(/\s+/)[1]), stop: () => service.kill() };
   assert.fail('the approver has ended');

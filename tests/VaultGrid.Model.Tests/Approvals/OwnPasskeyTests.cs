@@ -1,4 +1,5 @@
 using System.Text;
+using VaultGrid.Crypto;
 using VaultGrid.Model.Certificates;
 using VaultGrid.Model.Tests.Certificates;
 
@@ -95,16 +96,22 @@ public sealed class OwnPasskeyTests
     {
         var (before, after) = (Policy(Alice), Policy(Alice, Bob));
 
-        Assert.Contains(Differences.Between(before, after), line => line.Value.EndsWith($"{Elsewhere}, code {Bob.Passkey.Code}", StringComparison.Ordinal));
+        Assert.Contains(Differences.Between(before, after), line =>
+            line.Value.EndsWith($"{Elsewhere}, code {Bob.Passkey.Code}", StringComparison.Ordinal)
+        );
         Assert.Contains(Bob.Passkey.Code, Assert.Single(Differences.Warnings(before, after)), StringComparison.Ordinal);
     }
 
     [Fact]
-    public void Bytes_of_a_policy_with_own_passkeys_are_frozen() => Assert.Equal(Frozen, Encoding.UTF8.GetString(Parse(Frozen).Value.ToUtf8()));
+    public void Bytes_of_a_policy_with_own_passkeys_are_frozen() =>
+        Assert.Equal(Frozen, Encoding.UTF8.GetString(Parse(Frozen).Value.ToUtf8()));
 
     [Fact]
     public void Administrators_of_a_cluster_have_no_passkeys() =>
-        Assert.Equal(RefusalCode.PolicyMalformed, Parse(Frozen.Replace("treasury", "provisioning", StringComparison.Ordinal)).Refusal?.Code);
+        Assert.Equal(
+            RefusalCode.PolicyMalformed,
+            Parse(Frozen.Replace("treasury", "provisioning", StringComparison.Ordinal)).Refusal?.Code
+        );
 
     [Theory]
     [InlineData("\"v\":7", "\"v\":6")]
@@ -122,7 +129,10 @@ public sealed class OwnPasskeyTests
         var two = Policy(Alice, Bob);
         KeyPolicy[] unfit =
         [
-            two with { OwnPasskeys = [Bob.Passkey, Alice.Passkey] },
+            two with
+            {
+                OwnPasskeys = [Bob.Passkey, Alice.Passkey],
+            },
             two.WithOwnPasskeys([Alice.Passkey, Bob.Passkey with { Key = Alice.Passkey.Key }]),
             two.WithOwnPasskeys([Bob.Passkey with { Key = Admins[0].Parsed.Key }]),
             Policy([.. Enumerable.Range(0, OwnPasskey.MaxPerAdmin + 1).Select(_ => new TestPhone(Admins[0]))]),
@@ -132,12 +142,15 @@ public sealed class OwnPasskeyTests
         Assert.All(unfit, policy => Assert.Equal(RefusalCode.PolicyMalformed, KeyPolicy.Parse(policy.ToUtf8()).Refusal?.Code));
     }
 
-    private static ForgedCertificate Admin(uint number) => new(CertificateIdentity.Admin(number), ForgedGrid.Shared.AdminCa, ForgedGrid.Start);
+    private static ForgedCertificate Admin(uint number) =>
+        new(CertificateIdentity.Admin(number), ForgedGrid.Shared.AdminCa, ForgedGrid.Start);
 
     private static Outcome<KeyPolicy> Parse(string text) => KeyPolicy.Parse(Encoding.UTF8.GetBytes(text));
 
     private static RefusalCode? Check(RequestDocument request, params Approval[] approvals) =>
-        ApprovalCheck.Check(request, approvals, Policy(Alice, Spare, Bob), new CertificateCache(), certificate => certificate).Refusal?.Code;
+        ApprovalCheck
+            .Check(request, approvals, Policy(Alice, Spare, Bob), new CertificateCache(), certificate => certificate)
+            .Refusal?.Code;
 
     private static KeyPolicy Policy(params TestPhone[] phones) =>
         Parse(Frozen).Value.WithOwnPasskeys(phones.Select(phone => phone.Passkey)) with

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { after } from 'node:test';
-import { chain, enact, hex, lie, origin, rest, shell, signedBy, startApprover, until } from '../grid.mjs';
+import { chain, enact, hex, lie, rest, shell, signedBy, startApprover, until } from '../grid.mjs';
 import { assertOnFirstScreen, inspect, inspectLayout } from './inspect.mjs';
 import { button, dialog, follow, main, MARKUP, navigate, offered, page, PAYEE, sees, settled, step } from './page.mjs';
 
@@ -25,6 +25,9 @@ const stop = () => [ada, ben].forEach(person => person.stop?.());
 after(stop);
 
 let account;
+
+// enrolling.mjs goes on with this key and these people.
+export { account, ACCOUNT, ada, approve, ben, click, order, refuseDeposit, SENDER, sign, visit };
 
 async function visit(person, path = '') {
   await page.setViewportSize(person.window);
@@ -174,9 +177,4 @@ step('the page never shows one request and signs another', async () => {
   await dialog.getByLabel('Reason').fill('the relay lies');
   await sign('rejection');
   await sees('Rejected by');
-
-  stop();
-  await page.setViewportSize(ada.window);
-  await page.goto(`${origin}/console#/passkeys`);
-  await main.locator('h1').waitFor();
 });

@@ -1,5 +1,6 @@
 using VaultGrid.Cli.Keys;
 using VaultGrid.Client;
+using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Cli.Approvers;
 
@@ -11,13 +12,15 @@ internal static class AdministeredKeys
     {
         if (!Hash256.TryParse(call.Route("key"), out var hash))
             throw CommandEndedException.Usage("this link has no key's hash");
-        var key = await FindAsync(call.Run, hash);
-        return key.Policy.Admins.Contains(PolicyAdmin.Of(call.Person))
+        return CheckListed(await FindAsync(call.Run, hash), call.Person);
+    }
+
+    public static NamedKey CheckListed(NamedKey key, RoleCertificate person) =>
+        key.Policy.Admins.Contains(PolicyAdmin.Of(person))
             ? key
             : throw CommandEndedException.Refused(
-                new Refusal(RefusalCode.ApprovalStranger, $"this key's policy doesn't list {call.Person.Identity} with your public key")
+                new Refusal(RefusalCode.ApprovalStranger, $"this key's policy doesn't list {person.Identity} with your public key")
             );
-    }
 
     public static async Task<NamedKey> FindAsync(Invocation run, Hash256 hash)
     {
@@ -29,7 +32,10 @@ internal static class AdministeredKeys
     }
 
     /// <summary>The keys whose policies list a person. It is only the grid's word.</summary>
-    public static async Task<List<(Hash256 Key, KeyId Name)>> ClaimedAsync(Invocation run, string identity)
+    public static Task<List<(Hash256 Key, KeyId Name)>> ClaimedAsync(Invocation run, string identity) =>
+        ClaimedAsync(run, policy => policy.Admins.Any(admin => admin.Identity == identity));
+
+    public static async Task<List<(Hash256 Key, KeyId Name)>> ClaimedAsync(Invocation run, Predicate<KeyPolicy> isWanted)
     {
         var shared = await Listing.AllAsync(page => run.Grid.SharedKeys.ListAsync(page, run.Cancellation), new SharedKeyQuery());
         var inUse = shared.Refusal?.Code == RefusalCode.CallerRefused ? [] : shared.OrEnd().FindAll(key => key.State == "in-use");
@@ -42,17 +48,7 @@ internal static class AdministeredKeys
                 .Union(others.Where(key => Lists(key.PolicyDocument)).Select(key => (key.Key, key.KeyId))),
         ];
 
-        bool Lists(ReadOnlyMemory<byte> document) =>
-            KeyPolicy.Parse(document.Span).Is(out var policy, out _) && policy.Admins.Any(admin => admin.Identity == identity);
-    }
-
-    /// <summary>Those of them whose verified policies do.</summary>
-    public static async Task<List<NamedKey>> ListAsync(Invocation run, string identity)
-    {
-        var keys = new List<NamedKey>();
-        foreach (var (hash, _) in await ClaimedAsync(run, identity))
-            keys.Add(await FindAsync(run, hash));
-        return keys.FindAll(key => key.Policy.Admins.Any(admin => admin.Identity == identity));
+        bool Lists(ReadOnlyMemory<byte> document) => KeyPolicy.Parse(document.Span).Is(out var policy, out _) && isWanted(policy);
     }
 
     // A cluster that is down must not hide the keys of the others.

@@ -31,6 +31,9 @@ internal sealed class ApproverCall(Invocation run, HttpContext http, IApproverDo
     public Hash256 Hash(string member) =>
         Hash256.TryParse(Text(member), out var hash) ? hash : throw CommandEndedException.Usage($"'{member}' is not a hash");
 
+    public byte[] Bytes(string member) =>
+        Hex.TryDecode(Text(member), out var bytes) ? bytes : throw CommandEndedException.Usage($"'{member}' is not hex");
+
     /// <summary>Why the person does it: one line of visible text.</summary>
     public string Reason()
     {

@@ -11,9 +11,10 @@ internal sealed class ApproverCommand : LeafCommand
     private readonly AdminKeyOptions _admin = new();
     private readonly Option<ushort?> _port = Inputs.Optional<ushort?>(
         "--port N",
-        $"Port on 127.0.0.1; 0 takes a free one [default: {DefaultPort}]"
+        $"Its port; 0 takes a free one [default: {DefaultPort} on 127.0.0.1, or that of --origin]"
     );
     private readonly Option<bool> _noBrowser = Inputs.Flag("--no-browser", "Only print the address [default: in a pipe]");
+    private readonly PhoneOptions _phones = new();
 
     public ApproverCommand()
         : base(
@@ -29,6 +30,14 @@ internal sealed class ApproverCommand : LeafCommand
                 "the approver verifies what it shows, and that takes pins",
                 "get pins.json from the operator, and give it by --pins, or once by 'vaultgrid grid use'"
             );
+
+        if (_phones.AreGiven(run))
+            return run.IsGiven(_admin.Key)
+                ? throw CommandEndedException.Usage(
+                    "a host for phones gets no administrator's key",
+                    "it calls the grid with a client's certificate"
+                )
+                : await ApproverHost.RunAsync(run, _phones.Open(run, run.Get(_port)));
 
         using var sitting = new Sitting(run, _admin);
         _ = Approver.CheckSigner(sitting.Signer, sitting.Key).OrEnd();

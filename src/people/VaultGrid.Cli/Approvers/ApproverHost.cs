@@ -63,6 +63,7 @@ internal static class ApproverHost
         new RequestRoutes().Map(routes);
         new DepositRoutes().Map(routes);
         KeyRoutes.Map(routes);
+        PhoneRoutes.Map(routes);
         door.Map(routes);
         return app;
     }

@@ -60,7 +60,7 @@ internal sealed class ApproverRoutes(IEndpointRouteBuilder endpoints, Invocation
     {
         try
         {
-            var person = isOpen ? null : door.Admit(http);
+            var person = isOpen ? null : await door.AdmitAsync(http);
             var call = new ApproverCall(run, http, door, person, await BodyAsync(http.Request));
             await WriteAsync(http.Response, StatusCodes.Status200OK, await answer(call));
         }

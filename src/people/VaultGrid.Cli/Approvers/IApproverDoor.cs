@@ -16,10 +16,10 @@ internal interface IApproverDoor
     void Listen(KestrelServerOptions kestrel);
 
     /// <summary>Adds the door's own routes.</summary>
-    void Map(ApproverRoutes routes) { }
+    void Map(ApproverRoutes routes);
 
     /// <summary>The administrator who calls.</summary>
-    RoleCertificate Admit(HttpContext http);
+    Task<RoleCertificate> AdmitAsync(HttpContext http);
 
     /// <summary>The time for a statement. It stays the same where a call has to be repeated with its signature.</summary>
     DateTimeOffset Now(HttpContext http);

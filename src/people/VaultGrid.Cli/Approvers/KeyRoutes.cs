@@ -27,6 +27,7 @@ internal static class KeyRoutes
         {
             ["key"] = key.Key.ToString(),
             ["policy"] = JsonNode.Parse(key.Policy.ToUtf8()),
+            ["phones"] = PhoneRoutes.Json(key.Policy),
             ["summary"] = JsonSerializer.SerializeToNode([.. PolicySummary.Of(key.Policy)], ReadingJson.Pages.SummaryLineArray),
         };
     }

@@ -24,9 +24,11 @@ internal sealed class LoopbackDoor(Invocation run, int port, RoleCertificate adm
 
     public void Listen(KestrelServerOptions kestrel) => kestrel.Listen(IPAddress.Loopback, port, listener => _listener = listener);
 
-    public RoleCertificate Admit(HttpContext http) =>
+    public void Map(ApproverRoutes routes) => PhoneRoutes.MapInviting(routes);
+
+    public Task<RoleCertificate> AdmitAsync(HttpContext http) =>
         new ConsoleToken(_token).Admits(http.Request)
-            ? admin
+            ? Task.FromResult(admin)
             : throw CommandEndedException.Refused(
                 new Refusal(RefusalCode.CallerUnauthenticated, "open the whole address that 'vaultgrid approver' printed at its last start")
             );

@@ -44,6 +44,7 @@ internal static class KeyCommands
             new KeyAccountsCommand(),
             new KeyXpubCommand(),
             new KeyPasskeysCommand(),
+            new Approvers.KeyEnrolCommand(),
             new KeyAuditCommand()
         );
 }

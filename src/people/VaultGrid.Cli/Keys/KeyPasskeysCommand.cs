@@ -59,7 +59,8 @@ internal sealed class KeyPasskeysCommand()
         );
     }
 
-    private static KeyPolicy Without(KeyPolicy policy, string[] removed)
+    /// <summary>A policy without the passkeys that an administrator's number, a hash or a code names.</summary>
+    public static KeyPolicy Without(KeyPolicy policy, string[] removed)
     {
         if (removed.FirstOrDefault(one => Filtered(policy, one) == policy) is { } whose)
             throw CommandEndedException.Usage($"the policy lists no passkey '{whose}'", "'vaultgrid key show' prints those that it lists");

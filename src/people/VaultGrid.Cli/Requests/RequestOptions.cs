@@ -118,7 +118,7 @@ internal sealed class RequestOptions(string? usualPurpose = null) : OptionGroup
         return run.GridAuthorities.Current;
     }
 
-    private static async Task<AuthorityBundle> BundleAsync(Invocation run) =>
+    public static async Task<AuthorityBundle> BundleAsync(Invocation run) =>
         AuthorityBundle.ParsePem((await run.Grid.GetAuthoritiesAsync(run.Cancellation).OrEnd()).Pem).OrEnd("the grid's CA bundle");
 }
 

@@ -1,14 +1,15 @@
 // Calls to the program that served the page.
 import { SILENCE } from './host.js';
+import { touch } from './phones/passkey.js';
 
 const TIMEOUT_MS = 60_000;
 const PAGE = 500;
 
 /** A refusal, with its stable code. */
 export class Problem extends Error {
-  constructor(code, message, status) {
+  constructor(code, message, status, needs) {
     super(message);
-    Object.assign(this, { code, status });
+    Object.assign(this, { code, status, needs });
   }
 }
 
@@ -20,11 +21,12 @@ export function takeToken() {
   history.replaceState(null, '', '#/');
 }
 
-async function call(method, path, body) {
+async function call(method, path, body, signed) {
   const token = localStorage.getItem('token');
   const headers = {
     ...(token && { Authorization: `Bearer ${token}` }),
     ...(body && { 'Content-Type': 'application/json' }),
+    ...signed,
   };
   let response, answer;
   try {
@@ -39,7 +41,8 @@ async function call(method, path, body) {
   } catch {
     throw new Problem('grid.unavailable', SILENCE);
   }
-  if (!response.ok) throw new Problem(answer.code, answer.detail, response.status);
+  if (answer?.needs === 'touch' && !signed) return call(method, path, body, await touch(answer));
+  if (!response.ok) throw new Problem(answer.code, answer.detail, response.status, answer.needs);
   return answer;
 }
 

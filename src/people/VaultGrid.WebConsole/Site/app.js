@@ -1,6 +1,7 @@
 // The frame: menu, appearance, and the page that the address names.
 import { get, takeToken } from './api.js';
 import { isApprover } from './host.js';
+import { signInPage } from './phones/sign-in.js';
 import { rightsOf } from './rights.js';
 import { routes } from './routes.js';
 import { button, closeDialog } from './ui/controls.js';
@@ -39,7 +40,7 @@ async function signIn() {
 
 async function pageOf(route, args, query, left) {
   try {
-    const user = await signIn();
+    const user = route?.isOpen ? {} : await signIn();
     if (left.aborted) return null;
     drawMenu(user.rights, route ?? {});
     if (!route || !args.every(isName)) return heading('No such page', 'Choose one from the menu.');
@@ -47,6 +48,7 @@ async function pageOf(route, args, query, left) {
     const { default: page } = await import(`./pages/${route.page}.js`);
     return await page({ ...user, args, query, live: live.bind(null, left) });
   } catch (problem) {
+    if (problem.needs === 'sign-in') return signInPage(() => show().then(focusPage));
     return [heading(route?.title ?? 'VaultGrid'), failure(problem), row(button('Try again', show))];
   }
 }

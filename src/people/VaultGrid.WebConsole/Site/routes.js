@@ -1,5 +1,5 @@
 // The pages, by the first part of the address behind '#/'. Those with an icon stand in the menu, if `isFor` the user's rights.
-// The others name the entry that they belong under.
+// The others name the entry that they belong under. One that `isOpen` needs no sign-in.
 import { isApprover } from './host.js';
 
 const relayRoutes = [
@@ -22,6 +22,7 @@ const approverRoutes = [
   { path: 'requests', title: 'Requests', under: '', page: 'requests' },
   { path: 'request', title: 'Request', under: '', page: 'request' },
   { path: 'keys', title: 'Keys', icon: 'key', page: 'own-keys' },
+  { path: 'enrol', title: 'Enrol this phone', page: 'enrol', isOpen: true },
 ];
 
 export const routes = isApprover ? approverRoutes : relayRoutes;

@@ -1,11 +1,8 @@
 // This browser's passkeys. All that it keeps of one is public: { key, id, publicKey, identity, certificate }.
 import { orProblem, post } from './api.js';
-import { concat, fromHex, sha256, toHex, utf8 } from './bytes.js';
+import { assertion, makeCredential } from './authenticator.js';
+import { concat, fromHex, sha256, utf8 } from './bytes.js';
 
-const ES256 = -7;
-const random = () => crypto.getRandomValues(new Uint8Array(32));
-const behindLength = bytes => concat([0, 0, bytes.byteLength >> 8, bytes.byteLength & 0xff], bytes);
-const descriptor = passkey => ({ type: 'public-key', id: fromHex(passkey.id) });
 const store = passkeys => localStorage.setItem('passkeys', JSON.stringify(passkeys));
 
 const known = () => JSON.parse(localStorage.getItem('passkeys') ?? '[]');
@@ -30,47 +27,14 @@ export function checked() {
 
 export const certified = async () => (await checked()).filter(passkey => passkey.notAfter);
 
-function explain(error) {
-  throw new Error(
-    {
-      NotAllowedError:
-        'The device did not answer: it was cancelled, took too long, has no PIN, or does not have this passkey.',
-      SecurityError:
-        'Browsers offer passkeys at a host’s name alone. Open the console by its name, not by an IP address.',
-    }[error.name] ?? error.message,
-  );
-}
-
-/** Has the device make a key. It is discoverable, so that any browser finds it with nothing but its certificate. */
 export async function create(number) {
-  const name = `VaultGrid admin ${number}`;
-  const credential = await navigator.credentials
-    .create({
-      publicKey: {
-        rp: { name: 'VaultGrid' },
-        user: { id: random(), name, displayName: name },
-        challenge: random(),
-        pubKeyCredParams: [{ type: 'public-key', alg: ES256 }],
-        authenticatorSelection: { residentKey: 'required', requireResidentKey: true, userVerification: 'required' },
-      },
-    })
-    .catch(explain);
-  const publicKey = credential.response.getPublicKey();
-  remember({
-    key: await sha256(publicKey),
-    id: toHex(credential.rawId),
-    publicKey: toHex(publicKey),
-    identity: `vaultgrid://admin/${number}`,
-  });
+  const made = await makeCredential(`VaultGrid admin ${number}`);
+  remember({ ...made, key: await sha256(fromHex(made.publicKey)), identity: `vaultgrid://admin/${number}` });
 }
 
 async function sign(passkey, challenge) {
-  const allowCredentials = passkey.id ? [descriptor(passkey)] : [];
-  const { response } = await navigator.credentials
-    .get({ publicKey: { challenge, allowCredentials, userVerification: 'required' } })
-    .catch(explain);
-  const parts = [response.authenticatorData, response.clientDataJSON, response.signature].map(behindLength);
-  return { certificate: passkey.certificate, signature: toHex(concat(utf8('VaultGrid/v1/webauthn\0'), ...parts)) };
+  const { signature } = await assertion(challenge, passkey.id);
+  return { certificate: passkey.certificate, signature };
 }
 
 /** The approval of the request with this hash. */

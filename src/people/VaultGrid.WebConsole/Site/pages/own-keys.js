@@ -4,6 +4,7 @@ import { askDeposits, depositCard } from '../approver/deposits.js';
 import { keyPath } from '../approver/forms.js';
 import { askFreezes, freezeButton, freezeCard } from '../approver/freezing.js';
 import { payeeCard, priceCard } from '../approver/payees.js';
+import { phoneCard } from '../phones/card.js';
 import { summary } from '../requests/brief.js';
 import { hearsayCard, legend } from '../requests/hearsay.js';
 import { hash } from '../ui/copy.js';
@@ -36,6 +37,7 @@ async function one({ args: [named], caller, live }) {
     later(deposits),
     payeeCard(key),
     priceCard(key),
+    phoneCard(key),
     fold('The whole policy', summary(key.summary)),
     legend('This program has verified or decoded the others.'),
   ];

@@ -3,7 +3,7 @@ import { announce, fill, h } from './dom.js';
 import { icon } from './icons.js';
 import { code } from './text.js';
 
-function copier(text, what) {
+export function copier(text, what) {
   const button = h(
     'button',
     { type: 'button', class: 'copy', 'aria-label': `Copy ${what}`, onclick: copy },

@@ -1,0 +1,81 @@
+using System.Globalization;
+using System.Text.Json.Nodes;
+using Microsoft.AspNetCore.Http;
+using VaultGrid.Model.Certificates;
+
+namespace VaultGrid.Cli.Approvers;
+
+/// <summary>Admits people by their passkeys, and has those sign. The pages' side is <c>Site/phones/passkey.js</c>.</summary>
+/// <remarks>A call that signs comes twice. The first is answered with the statement, and the second brings the assertion.</remarks>
+internal sealed class PhoneGate(PhoneRoster roster, TimeProvider time)
+{
+    public const string AssertionHeader = "Passkey-Assertion",
+        TimeHeader = "Passkey-Time";
+
+    private readonly PhoneSessions _sessions = new(time);
+
+    public byte[] NewChallenge() => _sessions.NewChallenge();
+
+    public async Task<(string Token, OwnPasskey Passkey)> SignInAsync(byte[] challenge, byte[] assertion)
+    {
+        var phone = await roster.FindAsync(one => one.Passkey.Verifies(challenge, assertion))
+            ?? throw Refused(
+                RefusalCode.CallerRefused,
+                "this passkey doesn't count here: its request still waits for the quorum, or it was removed; otherwise the host's log says why"
+            );
+        var token = _sessions.Open(phone.Passkey, challenge) ?? throw Refused(RefusalCode.CallExpired, "that took too long: sign in again");
+        return (token, phone.Passkey);
+    }
+
+    public async Task<RoleCertificate> AdmitAsync(HttpContext http)
+    {
+        if (
+            http.Request.Headers.Authorization.ToString().Split(' ') is not ["Bearer", var token]
+            || _sessions.Find(token) is not { } passkey
+            || await roster.FindAsync(one => one.Passkey == passkey) is not { } phone
+        )
+            throw Ask(StatusCodes.Status401Unauthorized, "sign-in", "load this page again, and sign in with your passkey", []);
+        http.Features.Set(new Admitted(passkey, TimeOf(http.Request)));
+        return phone.Person;
+    }
+
+    public static DateTimeOffset Now(HttpContext http) => http.Features.Get<Admitted>()!.Time;
+
+    public static byte[] Sign(HttpContext http, byte[] statement)
+    {
+        var admitted = http.Features.Get<Admitted>()!;
+        if (!Hex.TryDecode(http.Request.Headers[AssertionHeader], out var assertion))
+        {
+            var asked = new JsonObject { ["challenge"] = Hex.Encode(statement), ["time"] = admitted.Time.ToUnixTimeSeconds() };
+            throw Ask(StatusCodes.Status428PreconditionRequired, "touch", "this takes a touch of your passkey", asked);
+        }
+
+        return admitted.Passkey.Verifies(statement, assertion)
+            ? assertion
+            : throw Refused(RefusalCode.ApprovalInvalid, "nothing was sent: try again, with the passkey that you signed in with");
+    }
+
+    private static CommandEndedException Refused(RefusalCode code, string detail) =>
+        CommandEndedException.Refused(new Refusal(code, detail));
+
+    private static ApproverAnswerException Ask(int status, string need, string detail, JsonObject answer)
+    {
+        answer["code"] = RefusalCode.CallerUnauthenticated.Name();
+        answer["detail"] = detail;
+        answer["needs"] = need;
+        return new ApproverAnswerException(status, answer);
+    }
+
+    // The second call must build the statement of the first, but may not choose its date.
+    private DateTimeOffset TimeOf(HttpRequest request)
+    {
+        var now = time.GetUtcNow().ToUnixTimeSeconds();
+        var isRepeated =
+            long.TryParse(request.Headers[TimeHeader], NumberStyles.None, CultureInfo.InvariantCulture, out var first)
+            && first <= now
+            && now - first <= PhoneSessions.ChallengeLife.TotalSeconds;
+        return DateTimeOffset.FromUnixTimeSeconds(isRepeated ? first : now);
+    }
+
+    private sealed record Admitted(OwnPasskey Passkey, DateTimeOffset Time);
+}

@@ -1,0 +1,40 @@
+using VaultGrid.Model.Certificates;
+
+namespace VaultGrid.Cli.Approvers;
+
+/// <summary>A passkey that a verified policy lists for this host, with the certificate that its answers travel with.</summary>
+internal sealed record EnrolledPhone(RoleCertificate Person, OwnPasskey Passkey);
+
+/// <summary>The phones that get in. However many call, one reading of the grid runs at a time.</summary>
+internal sealed class PhoneRoster(Func<Task<List<EnrolledPhone>>> read, TimeProvider time)
+{
+    /// <summary>So long a session can outlast its passkey, or its person's certificate.</summary>
+    public static readonly TimeSpan MaxAge = TimeSpan.FromMinutes(1);
+
+    private readonly Lock _gate = new();
+    private Task<List<EnrolledPhone>>? _reading;
+    private volatile Snapshot? _last;
+
+    /// <summary>Asks the grid again before it answers null: the quorum may have approved a moment ago.</summary>
+    public async Task<EnrolledPhone?> FindAsync(Predicate<EnrolledPhone> isWanted)
+    {
+        var known = _last is { } last && time.GetUtcNow() - last.Time < MaxAge ? last.Phones.Find(isWanted) : null;
+        return known ?? (await SharedReadingAsync()).Find(isWanted);
+    }
+
+    private Task<List<EnrolledPhone>> SharedReadingAsync()
+    {
+        lock (_gate)
+            return _reading = _reading is { IsCompleted: false } running ? running : ReadAsync();
+    }
+
+    private async Task<List<EnrolledPhone>> ReadAsync()
+    {
+        var began = time.GetUtcNow();
+        var phones = await read();
+        _last = new Snapshot(began, phones);
+        return phones;
+    }
+
+    private sealed record Snapshot(DateTimeOffset Time, List<EnrolledPhone> Phones);
+}
