@@ -39,6 +39,21 @@ public sealed class WebhookAddressTests
         Assert.Equal([resolved], network.Connected);
     }
 
+    [Theory]
+    [InlineData("receiver.test", "10.21.0.1", true)]
+    [InlineData("receiver.test", "10.20.0.1", false)]
+    [InlineData("[::1]", "10.20.0.1", true)]
+    public async Task Address_that_will_be_refused_is_told_without_connecting(string host, string resolved, bool isRefused)
+    {
+        var network = new StandInNetwork(resolved);
+        using var sender = new WebhookSender(new() { PrivateNetworks = { "10.20.0.0/16" } }, network, TimeProvider.System);
+
+        var problem = await sender.CheckAddressAsync(At($"https://{host}/events"), VaultSite.Cancellation);
+
+        Assert.Equal(isRefused, problem is not null);
+        Assert.Empty(network.Connected);
+    }
+
     [Fact]
     public async Task Name_that_turns_private_later_is_refused_then()
     {

@@ -74,6 +74,22 @@ public sealed class WebhookTests(FeedSite feed) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Test_event_is_signed_and_its_failure_is_the_webhooks_problem_until_one_arrives()
+    {
+        var secret = (await Ops.AddAsync(Ledger with { Types = [EventTypes.DepositLost] }, Cancellation)).Value.Secret;
+        _inbox.Answers(500);
+        Assert.Equal(500, (await Ops.TestAsync(Name, Cancellation)).Value.Status);
+        Assert.True(await StatusAsync() is { Problem: "the receiver answered 500", Pending: 0, Failed: 0 });
+
+        _inbox.Answers(200);
+        var tried = (await Ops.TestAsync(Name, Cancellation)).Value;
+
+        var news = (await _inbox.UntilAsync(2))[1].VerifiedBy(secret).Value;
+        Assert.Equal((tried.Event, EventTypes.WebhookTest), (news.Id, news.Type));
+        Assert.Null((await StatusAsync()).Problem);
+    }
+
+    [Fact]
     public async Task Failing_event_is_tried_by_the_schedule_then_given_up_until_it_is_resent()
     {
         _inbox.Answers(500);
@@ -243,6 +259,7 @@ public sealed class WebhookTests(FeedSite feed) : IAsyncLifetime
         Assert.Equal(RefusalCode.CallerRefused, (await Site.As("client/viewer").Webhooks.AddAsync(Ledger, Cancellation)).Code());
         Assert.Equal(RefusalCode.CallerRefused, (await owner.AddAsync(Ledger with { Account = "theirs" }, Cancellation)).Code());
         Assert.Null((await owner.AddAsync(Ledger, Cancellation)).Refusal);
+        Assert.Equal(RefusalCode.CallerRefused, (await Site.As("client/viewer").Webhooks.TestAsync(Name, Cancellation)).Code());
         Assert.Equal(RefusalCode.WebhookConflict, (await rival.AddAsync(Ledger, Cancellation)).Code());
 
         Assert.Empty((await rival.ListAsync(Cancellation)).Value.Items);
@@ -251,6 +268,7 @@ public sealed class WebhookTests(FeedSite feed) : IAsyncLifetime
             (await rival.GetAsync(Name, Cancellation)).Code(),
             (await rival.ListTriesAsync(Name, new(), Cancellation)).Code(),
             (await rival.ResendAsync(Name, new(), Cancellation)).Code(),
+            (await rival.TestAsync(Name, Cancellation)).Code(),
             (await rival.EnableAsync(Name, Cancellation)).Code(),
             (await rival.RemoveAsync(Name, Cancellation)).Code(),
             (await rival.RotateAsync(Name, new(), Cancellation)).Code(),

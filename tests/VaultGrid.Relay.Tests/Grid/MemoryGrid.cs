@@ -81,6 +81,9 @@ internal sealed class MemoryGrid(string authorities) : IVaultGridProvider
 
         public Task<Outcome<WebhookStatus>> ResendAsync(string name, WebhookResend resend, CancellationToken cancellationToken) =>
             grid.ReplyAsync<WebhookStatus>(caller, [name, resend], cancellationToken);
+
+        public Task<Outcome<WebhookTry>> TestAsync(string name, CancellationToken cancellationToken) =>
+            grid.ReplyAsync<WebhookTry>(caller, [name], cancellationToken);
     }
 
     private sealed class Seen(MemoryGrid grid, Caller caller) : IVaultGrid

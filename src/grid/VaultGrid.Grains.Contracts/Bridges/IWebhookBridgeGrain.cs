@@ -40,4 +40,8 @@ public interface IWebhookBridgeGrain : IGrainWithStringKey
     /// <summary>Starts the delivery of one event anew, or of all that failed.</summary>
     [Alias("resend")]
     Task<Answer<WebhookReport>> ResendAsync(WebhookName webhook, string? eventId, CancellationToken cancellationToken);
+
+    /// <summary>Posts a test event, and tells how that went.</summary>
+    [Alias("test")]
+    Task<Answer<WebhookTryReport>> TestAsync(WebhookName webhook, CancellationToken cancellationToken);
 }

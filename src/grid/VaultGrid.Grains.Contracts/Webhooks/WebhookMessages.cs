@@ -36,7 +36,12 @@ public sealed record WebhookReport(
     [property: Id(2)] long Failed,
     [property: Id(3)] DateTimeOffset? OldKeysUntil,
     [property: Id(4)] ReadOnlyMemory<byte> NewKey
-);
+)
+{
+    /// <summary>Why its last try failed; before the first, why its address will be refused.</summary>
+    [Id(5)]
+    public string? Problem { get; init; }
+}
 
 /// <summary>One try to deliver an event.</summary>
 /// <param name="Event">The event's id.</param>

@@ -6,9 +6,12 @@ namespace VaultGrid.Grains.Bridges;
 
 /// <summary>Lets calls in to the webhooks' rows.</summary>
 [StatelessWorker, Reentrant]
-internal sealed class WebhookBridgeGrain(BridgeAdmission admission, IWebhookStore store, TimeProvider time) : Grain, IWebhookBridgeGrain
+internal sealed class WebhookBridgeGrain(BridgeAdmission admission, IWebhookStore store, IWebhookProbe probe, TimeProvider time) : Grain, IWebhookBridgeGrain
 {
     private const string Door = "webhooks";
+
+    // Each may wait for a name server.
+    private const int ReportsAtOnce = 32;
 
     public Task<Answer<WebhookReport>> AddAsync(AddWebhook command, CancellationToken cancellationToken) =>
         admission.RunAsync<WebhookReport>(Door, async () =>
@@ -34,8 +37,8 @@ internal sealed class WebhookBridgeGrain(BridgeAdmission admission, IWebhookStor
         admission.RunAsync<WebhookPage<WebhookReport>>(Door, async () =>
         {
             var reports = new List<WebhookReport>();
-            foreach (var webhook in (await store.ListAsync(cancellationToken)).Where(webhook => IsOf(webhook, owner)))
-                reports.Add(await ReportAsync(webhook, cancellationToken));
+            foreach (var some in (await store.ListAsync(cancellationToken)).Where(webhook => IsOf(webhook, owner)).Chunk(ReportsAtOnce))
+                reports.AddRange(await Task.WhenAll(some.Select(webhook => ReportAsync(webhook, cancellationToken))));
             return new WebhookPage<WebhookReport>([.. reports], null);
         });
 
@@ -105,6 +108,9 @@ internal sealed class WebhookBridgeGrain(BridgeAdmission admission, IWebhookStor
             cancellationToken
         );
 
+    public Task<Answer<WebhookTryReport>> TestAsync(WebhookName webhook, CancellationToken cancellationToken) =>
+        EnterAsync<WebhookTryReport>(webhook, async found => await probe.TestAsync(found, cancellationToken), cancellationToken);
+
     private static bool IsOf(Webhook webhook, string? owner) => owner is null || webhook.Owner.Caller == owner;
 
     private static bool IsEventId(string text) =>
@@ -126,7 +132,7 @@ internal sealed class WebhookBridgeGrain(BridgeAdmission admission, IWebhookStor
     {
         var (pending, failed) = await store.CountAsync(webhook, cancellationToken);
         var oldKeysUntil = webhook.Keys.Select(key => key.Until).Where(until => until > time.GetUtcNow()).Max();
-        return new WebhookReport(webhook with { Keys = [] }, pending, failed, oldKeysUntil, NewKey: default);
+        return new WebhookReport(webhook with { Keys = [] }, pending, failed, oldKeysUntil, NewKey: default) { Problem = await probe.FindProblemAsync(webhook, cancellationToken) };
     }
 
     // Somebody else's webhook is refused like an unknown one.

@@ -15,7 +15,7 @@ internal static class ClosedSets
     private static readonly Dictionary<(Type Owner, string Member), IEnumerable<string>> Listed = new()
     {
         [(typeof(ProblemDetails), "code")] = Enum.GetValues<RefusalCode>().Select(RefusalCodes.Name).Order(StringComparer.Ordinal),
-        [(typeof(GridEvent), "type")] = EventTypes.All,
+        [(typeof(GridEvent), "type")] = EventTypes.All.Append(EventTypes.WebhookTest),
         [(typeof(PayoutStatus), "state")] = ConstantsOf(typeof(PaymentStates)),
         [(typeof(ScreeningSummary), "state")] = ConstantsOf(typeof(ScreeningStates)),
         [(typeof(LostPaymentEnd), "state")] = ConstantsOf(typeof(PaymentStates)).Where(PaymentStates.IsEnd),

@@ -82,14 +82,11 @@ internal sealed class DeliveryQueue(ISqlTables tables, IGrainStorageSerializer s
             { Next: null } => DeliveryState.Failed,
             _ => DeliveryState.Pending,
         };
-        var record = new SqlStatement(
-            "INSERT INTO webhook_try (webhook, started, record) VALUES (@webhook, @started, @record)",
-            ("@webhook", taken.Webhook),
-            ("@started", tried.Started.UtcTicks),
-            ("@record", serializer.Serialize(tried).ToArray())
-        );
-        await _endings.AskAsync([Change(taken, state, tried.Number, tried.Next ?? tried.Started), record]);
+        await _endings.AskAsync([Change(taken, state, tried.Number, tried.Next ?? tried.Started), Insert(taken.Webhook, tried)]);
     }
+
+    /// <summary>Records a try that belongs to no delivery.</summary>
+    public Task RecordAsync(Webhook webhook, WebhookTryReport tried) => tables.WriteAsync([Insert(webhook.Id, tried)], CancellationToken.None);
 
     /// <summary>Removes the tries before a moment, and the deliveries that had ended by then.</summary>
     public Task RemoveAsync(DateTimeOffset before, CancellationToken cancellationToken) =>
@@ -104,6 +101,14 @@ internal sealed class DeliveryQueue(ISqlTables tables, IGrainStorageSerializer s
                 new("DELETE FROM webhook_try WHERE started < @before", ("@before", before.UtcTicks)),
             ],
             cancellationToken
+        );
+
+    private SqlStatement Insert(string webhook, WebhookTryReport tried) =>
+        new(
+            "INSERT INTO webhook_try (webhook, started, record) VALUES (@webhook, @started, @record)",
+            ("@webhook", webhook),
+            ("@started", tried.Started.UtcTicks),
+            ("@record", serializer.Serialize(tried).ToArray())
         );
 
     private static SqlStatement Change(Delivery delivery, DeliveryState state, int tries, DateTimeOffset due) =>

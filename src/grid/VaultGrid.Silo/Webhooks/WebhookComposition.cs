@@ -22,6 +22,7 @@ internal static class WebhookComposition
         services.AddSingleton<IWebhookStore>(provider => provider.GetRequiredService<WebhookStore>());
         services.AddSingleton<IWebhookNetwork, SystemNetwork>();
         services.AddSingleton<WebhookSender>();
+        services.AddSingleton<IWebhookProbe, WebhookProbe>();
         services.AddSingleton<WebhookDesk>();
         services.AddHostedService<WebhookDispatcher>();
     }

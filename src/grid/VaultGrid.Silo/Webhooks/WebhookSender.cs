@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Net;
 using System.Net.Http.Headers;
+using System.Net.Sockets;
 using System.Security.Cryptography.X509Certificates;
 using System.Text.Json;
 using VaultGrid.Chain;
@@ -23,6 +24,10 @@ internal sealed record PostResult(int? Status, string? Problem, TimeSpan? RetryA
 internal sealed class WebhookSender : IDisposable
 {
     private const int HeaderKilobytes = 16;
+    private const string Unresolved = "the host's name can't be resolved";
+    private const string Unlisted = $"the host has an address that is neither public nor in {WebhookOptions.Section}:PrivateNetworks";
+
+    private static readonly TimeSpan MaxLookup = TimeSpan.FromSeconds(2);
 
     private readonly WebhookOptions _options;
     private readonly IWebhookNetwork _network;
@@ -38,10 +43,32 @@ internal sealed class WebhookSender : IDisposable
         _http = new(() => new HttpMessageInvoker(Handler(trust)));
     }
 
-    public async Task<PostResult> PostAsync(Webhook webhook, GridEvent news, CancellationToken cancellationToken)
+    /// <summary>Why nothing would be posted to the host. It connects to nobody, and a slow name server is no finding.</summary>
+    public async Task<string?> CheckAddressAsync(Webhook webhook, CancellationToken cancellationToken)
     {
+        try
+        {
+            var addresses = await ResolveAsync(new Uri(webhook.Url).IdnHost, cancellationToken).WaitAsync(MaxLookup, _time, cancellationToken);
+            return addresses.All(IsAllowed) ? null : Unlisted;
+        }
+        catch (Exception fault) when (fault is SocketException or ArgumentException or UriFormatException)
+        {
+            return Unresolved;
+        }
+        catch (TimeoutException)
+        {
+            return null;
+        }
+    }
+
+    public Task<PostResult> PostAsync(Webhook webhook, GridEvent news, CancellationToken cancellationToken) =>
+        PostAsync(webhook, news, _options.Timeout, cancellationToken);
+
+    public async Task<PostResult> PostAsync(Webhook webhook, GridEvent news, TimeSpan maxWait, CancellationToken cancellationToken)
+    {
+        var timeout = maxWait < _options.Timeout ? maxWait : _options.Timeout;
         using var request = RequestFor(webhook, news);
-        using var limit = new CancellationTokenSource(_options.Timeout, _time);
+        using var limit = new CancellationTokenSource(timeout, _time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(limit.Token, cancellationToken);
         try
         {
@@ -54,7 +81,7 @@ internal sealed class WebhookSender : IDisposable
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            return new PostResult(null, $"no answer within {_options.Timeout.TotalSeconds:0.###} seconds");
+            return new PostResult(null, $"no answer within {timeout.TotalSeconds:0.###} seconds");
         }
     }
 
@@ -78,7 +105,7 @@ internal sealed class WebhookSender : IDisposable
         failure switch
         {
             { InnerException: UnauthorizedAccessException refused } => refused.Message,
-            { HttpRequestError: HttpRequestError.NameResolutionError } => "the host's name can't be resolved",
+            { HttpRequestError: HttpRequestError.NameResolutionError } => Unresolved,
             { HttpRequestError: HttpRequestError.ConnectionError } => "no connection to the host",
             { HttpRequestError: HttpRequestError.SecureConnectionError } =>
                 $"no TLS connection: the host needs a certificate for its name, of a CA that the silos trust ({WebhookOptions.Section}:Authorities)",
@@ -101,14 +128,16 @@ internal sealed class WebhookSender : IDisposable
 
     private async ValueTask<Stream> ConnectAsync(SocketsHttpConnectionContext context, CancellationToken cancellationToken)
     {
-        var host = context.DnsEndPoint.Host;
-        var addresses = IPAddress.TryParse(host, out var literal) ? [literal] : await _network.ResolveAsync(host, cancellationToken);
-        if (!addresses.All(address => PublicAddresses.Contains(address) || _listed.Any(network => network.Contains(address))))
-            throw new UnauthorizedAccessException(
-                $"the host has an address that is neither public nor in {WebhookOptions.Section}:PrivateNetworks"
-            );
+        var addresses = await ResolveAsync(context.DnsEndPoint.Host, cancellationToken);
+        if (!addresses.All(IsAllowed))
+            throw new UnauthorizedAccessException(Unlisted);
         return await _network.ConnectAsync(addresses, context.DnsEndPoint.Port, cancellationToken);
     }
+
+    private async Task<IPAddress[]> ResolveAsync(string host, CancellationToken cancellationToken) =>
+        IPAddress.TryParse(host, out var literal) ? [literal] : await _network.ResolveAsync(host, cancellationToken);
+
+    private bool IsAllowed(IPAddress address) => PublicAddresses.Contains(address) || _listed.Any(network => network.Contains(address));
 
     private HttpRequestMessage RequestFor(Webhook webhook, GridEvent news)
     {

@@ -25,6 +25,9 @@ internal sealed class WebhookAddCommand()
             Account = run.Get(_filter.Account),
             After = run.Get(_after),
         };
-        return WebhookText.Report(await run.Grid.Webhooks.AddAsync(webhook, run.Cancellation).OrEnd());
+        var added = await run.Grid.Webhooks.AddAsync(webhook, run.Cancellation).OrEnd();
+        if (added.Problem is { } problem)
+            run.Screen.Progress($"warning: no event can arrive: {problem}; mend that, and run 'vaultgrid webhook test {webhook.Name}'");
+        return WebhookText.Report(added);
     }
 }

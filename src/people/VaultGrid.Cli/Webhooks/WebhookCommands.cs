@@ -8,6 +8,7 @@ internal static class WebhookCommands
             "Have events posted to your HTTPS endpoints",
             new WebhookAddCommand(),
             new WebhookListCommand(),
+            new WebhookTestCommand(),
             new WebhookTriesCommand(),
             new WebhookResendCommand(),
             new WebhookRotateCommand(),

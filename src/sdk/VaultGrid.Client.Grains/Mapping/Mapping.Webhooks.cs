@@ -22,6 +22,7 @@ internal static partial class Mapping
             Added = webhook.Added,
             Pending = report.Pending,
             Failed = report.Failed,
+            Problem = report.Problem,
             Secret = report.NewKey.IsEmpty ? null : WebhookSignatures.SecretPrefix + Convert.ToBase64String(report.NewKey.Span),
             OldSecretUntil = report.OldKeysUntil,
         };

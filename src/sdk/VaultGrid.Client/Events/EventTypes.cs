@@ -123,7 +123,10 @@ public static class EventTypes
     /// <summary>A key's quorum has lifted a freeze. The event has those that stay.</summary>
     public const string KeyUnfrozen = "key.unfrozen";
 
-    /// <summary>All types. A filter that names another is refused, since it would silently match nothing.</summary>
+    /// <summary>Somebody tests a webhook. It is in no feed and passes every filter; its data and its cursor are empty.</summary>
+    public const string WebhookTest = "webhook.test";
+
+    /// <summary>All types of the feed. A filter that names another is refused, since it would silently match nothing.</summary>
     public static IReadOnlyList<string> All { get; } =
     [
         DepositSeen,

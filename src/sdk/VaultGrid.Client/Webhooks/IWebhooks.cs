@@ -31,4 +31,8 @@ public interface IWebhooks
 
     /// <summary>Starts deliveries anew, with all their retries.</summary>
     Task<Outcome<WebhookStatus>> ResendAsync(string name, WebhookResend resend, CancellationToken cancellationToken);
+
+    /// <summary>Posts one signed <see cref="EventTypes.WebhookTest"/> now. A try that fails is an answer too, and isn't repeated.</summary>
+    Task<Outcome<WebhookTry>> TestAsync(string name, CancellationToken cancellationToken) =>
+        Task.FromResult<Outcome<WebhookTry>>(new Refusal(RefusalCode.InputUnsupported, "this implementation of IWebhooks sends no tests"));
 }

@@ -33,6 +33,9 @@ public sealed record WebhookStatus
     /// <summary>How many events were given up, and can be sent again.</summary>
     public required long Failed { get; init; }
 
+    /// <summary>Why its last try failed; before the first, why its address will be refused.</summary>
+    public string? Problem { get; init; }
+
     /// <summary>Its new secret, <c>whsec_</c> and Base64. Only the answer that made the secret has it.</summary>
     public string? Secret { get; init; }
 

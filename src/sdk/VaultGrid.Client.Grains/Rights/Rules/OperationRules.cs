@@ -24,6 +24,7 @@ internal static class OperationRules
         Rule(WebhookOperations.ListWebhooks, (call, _) => new WebhookRules(call).ListAsync()),
         Rule(WebhookOperations.GetWebhook, (call, name) => new WebhookRules(call).GetAsync(name)),
         Rule(WebhookOperations.RemoveWebhook, (call, name) => new WebhookRules(call).RemoveAsync(name)),
+        Rule(WebhookOperations.TestWebhook, (call, name) => new WebhookRules(call).TestAsync(name)),
         Rule(WebhookOperations.EnableWebhook, (call, name) => new WebhookRules(call).EnableAsync(name)),
         Rule(WebhookOperations.RotateWebhookSecret, (call, asked) => new WebhookRules(call).RotateAsync(asked.Name, asked.Body)),
         Rule(WebhookOperations.ListWebhookTries, (call, asked) => new WebhookRules(call).ListTriesAsync(asked.Name, asked.Page)),

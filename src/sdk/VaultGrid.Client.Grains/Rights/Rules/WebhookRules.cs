@@ -62,6 +62,12 @@ internal sealed class WebhookRules(GuardedCall call)
     public Task<Outcome<WebhookStatus>> ResendAsync(string name, WebhookResend resend) =>
         AskAsync(() => Door.ResendAsync(new(name, Owner), resend.Event, call.Cancellation));
 
+    // It makes a silo post, so it takes the same right as adding.
+    public async Task<Outcome<WebhookTry>> TestAsync(string name) =>
+        MayAdd
+            ? await GrainDoor.AskAsync(() => Door.TestAsync(new(name, Owner), call.Cancellation), Mapping.ToStatus).ConfigureAwait(false)
+            : call.Rights.Lacks(Right.File, "any cluster or key");
+
     private static Task<Outcome<WebhookStatus>> AskAsync(Func<Task<Answer<WebhookReport>>> ask) =>
         GrainDoor.AskAsync(ask, Mapping.ToStatus);
 

@@ -76,4 +76,12 @@ internal static class WebhookOperations
         Needs = _ => ByOwner,
         Call = (grid, call, cancel) => grid.Webhooks.ResendAsync(call.Name, call.Body, cancel),
     };
+
+    public static readonly Operation<string, WebhookTry> TestWebhook = new(Group)
+    {
+        Summary = "Posts one signed test event now, and tells how that went.",
+        Route = Post("/webhooks/{webhook}/test", Name),
+        Needs = _ => ByOwner,
+        Call = (grid, name, cancel) => grid.Webhooks.TestAsync(name, cancel),
+    };
 }
