@@ -34,6 +34,7 @@ public sealed class ConsoleTests(RelayFixture fixture) : IClassFixture<RelayFixt
             RefusalCode.CallerRefused
         );
         Assert.StartsWith("<!doctype html>", await TextAsync(_client, "/console"), StringComparison.Ordinal);
+        Assert.StartsWith("<!doctype html>", await TextAsync(_client, "/console/"), StringComparison.Ordinal);
     }
 
     [Fact]

@@ -39,7 +39,7 @@ internal sealed class PathMiddleware(RequestDelegate next)
         (!path.ContainsAnyExcept(Own) || HasCapitalsOnlyInIds(path, endpoint))
         && !path.Contains("//", StringComparison.Ordinal)
         && !path.Contains("/.", StringComparison.Ordinal)
-        && (path.Length <= 1 || path[^1] != '/');
+        && (path.Length <= 1 || path[^1] != '/' || ConsoleSite.IsPage(path));
 
     // Callers' own ids are spelt as they like. An operation reads each of its parameters exactly, so those have one spelling too.
     private static bool HasCapitalsOnlyInIds(ReadOnlySpan<char> path, Endpoint? endpoint)

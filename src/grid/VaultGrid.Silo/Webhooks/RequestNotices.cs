@@ -45,10 +45,14 @@ internal static class RequestNotices
             Approved = progress?.Approved.Select(AdminOf).ToList(),
             WaitsFor = progress?.Waiting.Select(AdminOf).ToList(),
             Missing = progress?.Missing,
-            Link = console is null ? null : new Uri(console, $"#/request/{request.Id}").AbsoluteUri,
+            Link = console is null ? null : LinkTo(console, request.Id),
         };
         return news with { Data = news.Data with { Notice = notice } };
     }
+
+    // An address without a path can only mean that host's console.
+    private static string LinkTo(Uri console, RequestId request) =>
+        new Uri(console, $"{(console.AbsolutePath == "/" ? "/console" : "")}#/request/{request}").AbsoluteUri;
 
     private static NoticeAdmin AdminOf(NamedAdmin admin) => new(admin.Identity, Seen(admin.Label));
 

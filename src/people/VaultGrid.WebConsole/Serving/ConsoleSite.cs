@@ -32,6 +32,9 @@ internal static class ConsoleSite
         endpoints.MapGet("/", Results.Redirect(Root).ExecuteAsync);
     }
 
+    /// <summary>True for the address of the page itself, which links spell with or without a slash at its end.</summary>
+    public static bool IsPage(ReadOnlySpan<char> path) => path is Root or $"{Root}/";
+
     private static Task ServeAsync(HttpContext http) => ServeFileAsync(http, http.GetRouteValue("file") as string ?? "index.html");
 
     private static Task ServeFileAsync(HttpContext http, string name)
