@@ -47,6 +47,16 @@ public sealed class SafetyRuleTests
     }
 
     [Fact]
+    public void Expired_certificates_call_for_their_renewal_and_not_for_a_restore()
+    {
+        Holder[] holders = [.. Enumerable.Range(1, 3).Select(node => new Holder(NodeId.Parse($"1/{node}"), Lack.Expired))];
+
+        Assert.All([HolderMargin.OfShares(holders, faulty: 1), HolderMargin.OfCopies(holders)], margin =>
+            Assert.Equal((0, "renew the nodes' certificates (docs/calendar.md)"), (margin.Spare, margin.Remedy))
+        );
+    }
+
+    [Fact]
     public void Shares_of_different_versions_do_not_add_up() =>
         Assert.Equal(KeySafety.Untested, Cover(own: 3, Test("1/1", version: 1), Test("1/2", version: 2), Test("1/3", version: 1)).State);
 

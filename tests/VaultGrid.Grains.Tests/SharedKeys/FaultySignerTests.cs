@@ -15,7 +15,7 @@ public sealed class FaultySignerTests(EcdsaSite fixture) : IClassFixture<EcdsaSi
 
     private LostMessages Way => fixture.Way;
 
-    public void Dispose() => (Way.Changes, Way.SeesSession) = (null, null);
+    public void Dispose() => (Way.Changes, Way.SeesSession, Way.RefusesToDescribe) = (null, null, null);
 
     [Theory]
     [InlineData(3, 1, "down"), InlineData(4, 1, "down"), InlineData(7, 2, "down")]
@@ -72,6 +72,21 @@ public sealed class FaultySignerTests(EcdsaSite fixture) : IClassFixture<EcdsaSi
         Assert.Equal(isNamed ? [Liar()] : Array.Empty<NodeId>(), blamed.Select(blame => blame.Node));
 
         NodeId Liar() => SignersOf(first!).First();
+    }
+
+    [Theory]
+    [InlineData(RefusalCode.RevocationsOverdue, "^can lose 1 more holder: .* expired revocation lists$")]
+    [InlineData(RefusalCode.EnclaveDetached, "^missing: ")]
+    public async Task Holders_under_expired_lists_are_not_taken_for_lost(RefusalCode answer, string summary)
+    {
+        var key = await Keys.GetOrAdd(3, _ => EcdsaKey.GenerateAsync(Site, 3, 1));
+        var hash = key.Request().Key;
+        Way.RefusesToDescribe = _ => new Refusal(answer, "it states nothing");
+        await Site.Grid.SharedKeys.GetAsync(hash, VaultSite.Cancellation);
+
+        var keys = await Site.Grid.ListKeySafetyAsync(new(), VaultSite.Cancellation);
+
+        Assert.Matches(summary, keys.Value.Items.Single(one => one.Key == hash).HoldersSummary);
     }
 
     [Fact]

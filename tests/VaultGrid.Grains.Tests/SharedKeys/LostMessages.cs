@@ -30,6 +30,9 @@ internal sealed class LostMessages
     /// <summary>Which nodes get no calls of sessions, as if they were down.</summary>
     public Func<NodeId, bool>? IsDown { get; set; }
 
+    /// <summary>What a node answers in place of the statement about its share.</summary>
+    public Func<NodeId, Refusal?>? RefusesToDescribe { get; set; }
+
     /// <summary>What the silo hears in place of a node's answer in a session.</summary>
     public Func<NodeId, SessionAnswer, Outcome<SessionAnswer>>? Changes { get; set; }
 
@@ -53,6 +56,8 @@ internal sealed class LostMessages
                 await holds(node, kind).WaitAsync(cancellationToken);
             if (kind is EnclaveCallKind.AppendLedger or EnclaveCallKind.Ledgers && owner.LacksLedgers?.Invoke(node) is true)
                 return new Refusal(RefusalCode.InputUnsupported, "this enclave doesn't know the call");
+            if (kind == EnclaveCallKind.DescribeShare && owner.RefusesToDescribe?.Invoke(node) is { } refusal)
+                return refusal;
             var isOfSession = kind is EnclaveCallKind.OpenSession or EnclaveCallKind.StepSession;
             if (isOfSession && owner.IsDown?.Invoke(node) is true)
                 return new Refusal(RefusalCode.EnclaveDetached, "the call was lost");

@@ -33,4 +33,9 @@ public sealed record ShareHolderReport(
     [property: Id(2)] Hash256 Device,
     [property: Id(3)] bool IsReplacement,
     [property: Id(4)] ReadOnlyMemory<byte> Certificate
-);
+)
+{
+    /// <summary>True where it is silent because revocation lists have expired.</summary>
+    [Id(5)]
+    public bool AwaitsLists { get; init; }
+}

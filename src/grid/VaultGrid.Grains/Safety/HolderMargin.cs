@@ -13,9 +13,9 @@ internal sealed record HolderMargin(IReadOnlyList<Holder> Holders, int? Spare, s
     /// <summary>What may bring a missing key back without its backup.</summary>
     private string Revival { get; init; } = "start its holders";
 
-    public IEnumerable<NodeId> Counting => Holders.Where(holder => holder.Lack is null).Select(holder => holder.Node);
+    public IEnumerable<NodeId> Counting => Holders.Where(holder => holder.Counts).Select(holder => holder.Node);
 
-    public IEnumerable<NodeId> Lacking => Holders.Where(holder => holder.Lack is not null).Select(holder => holder.Node);
+    public IEnumerable<NodeId> Lacking => Holders.Where(holder => !holder.Counts).Select(holder => holder.Node);
 
     public string Summary
     {
@@ -61,12 +61,13 @@ internal sealed record HolderMargin(IReadOnlyList<Holder> Holders, int? Spare, s
     public static HolderMargin OfParts(IReadOnlyList<Holder> members, int needed)
     {
         var copies = members
-            .Where(member => member.Serves)
+            .Where(member => member.Counts)
             .CountBy(member => member.Node.Cluster)
             .Select(part => part.Value)
             .Order()
             .ToList();
-        int? spare = copies.Count < needed ? null : copies.Take(copies.Count - needed + 1).Sum() - 1;
+        var parts = members.Where(member => member.HasPart).DistinctBy(member => member.Node.Cluster).Count();
+        int? spare = parts < needed ? null : Math.Max(0, copies.Take(copies.Count - needed + 1).Sum() - 1);
         return new(members, spare, needed == 1 ? "1 in this grid" : $"one in each of {needed} clusters", AddMembers);
     }
 
@@ -75,7 +76,7 @@ internal sealed record HolderMargin(IReadOnlyList<Holder> Holders, int? Spare, s
     {
         var needed = faulty + 1;
         int? spare =
-            holders.Count(holder => holder.Serves) < needed ? null : Math.Max(0, holders.Count(holder => holder.Lack is null) - needed);
+            holders.Count(holder => holder.HasPart) < needed ? null : Math.Max(0, holders.Count(holder => holder.Counts) - needed);
         return new(holders, spare, $"{needed}", "give it more holders with 'vaultgrid hsm reshare' (docs/hsm.md)");
     }
 
@@ -93,6 +94,7 @@ internal sealed record HolderMargin(IReadOnlyList<Holder> Holders, int? Spare, s
             Lack.Held => ("is held", "find out why a node is held (docs/faults.md)"),
             Lack.Revoked => ("is revoked", "run 'vaultgrid node replace' to its end (docs/backup.md)"),
             Lack.Expired => ("has an expired certificate", "renew the nodes' certificates (docs/calendar.md)"),
+            Lack.Lists => ("is stopped by expired revocation lists", "run 'vaultgrid ca routine' and 'grid routine' (docs/calendar.md)"),
             Lack.Replaced => ("is another enclave now", "run 'vaultgrid node replace' to its end (docs/backup.md)"),
             Lack.NoCopy => ("has no copy", "run 'vaultgrid cluster sync'"),
             Lack.NoShare => ("lacks its share", "run 'vaultgrid hsm repair' (docs/hsm.md)"),

@@ -82,7 +82,7 @@ internal sealed class SafetySurvey(IGrainFactory grains, SharedKeyDesk desk, Dea
         );
         var verdict = Verdict(
             new(entry.Key, entry.KeyId, KeyCustody.Shared.Name(), [.. shares.Holders.Select(holder => holder.Node.Cluster).Distinct()]),
-            HolderMargin.OfShares([.. shares.Holders.Select(_judge.OfShare)], shares.Faulty),
+            HolderMargin.OfShares([.. shares.Holders.Select(holder => _judge.OfShare(entry.Key, holder))], shares.Faulty),
             BackupCover.OfShares(records, shares, own, _now, earlier)
         );
         return await ForeignQuorum.JudgeAsync(verdict, shares.ForeignPolicy, grains, cancellationToken);

@@ -34,8 +34,16 @@ internal sealed record ShareCensus(
             told.Add((node, said, answer.Refusal?.Code == RefusalCode.KeyUnknown));
         }
 
-        return new ShareCensus(told.ToImmutable(), statements.ToImmutable());
+        var overdue = key.Nodes.Where((_, place) => asked[place].Refusal?.Code == RefusalCode.RevocationsOverdue).ToHashSet();
+
+        // Relays carry no call under expired lists, so another site's silence then says nothing of its holders.
+        if (overdue.Any(desk.Sites.IsLocal))
+            overdue.UnionWith(key.Nodes.Where((node, place) => !desk.Sites.IsLocal(node) && asked[place].Refusal?.Code.IsRetriable() is true));
+        return new ShareCensus(told.ToImmutable(), statements.ToImmutable()) { AwaitLists = [.. overdue] };
     }
+
+    /// <summary>The holders that can say nothing until there are new revocation lists.</summary>
+    public ImmutableArray<NodeId> AwaitLists { get; private init; } = [];
 
     /// <summary>What is to be heard of a key whose shares are all destroyed: nobody is asked.</summary>
     public static ShareCensus Destroyed(KnownKey key) =>
