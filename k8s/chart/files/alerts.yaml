@@ -10,7 +10,7 @@ groups:
           summary: "The revocation list of {{ $labels.owner }} expires in {{ $value | humanizeDuration }}"
           description: "Run 'vaultgrid ca routine', for the Root's list with --root-key, then 'vaultgrid grid routine'."
       - alert: VaultGridListsExpiring
-        expr: vaultgrid_relay_revocations_remaining_seconds < 2 * 86400 or vaultgrid_enclave_revocations_remaining_seconds < 2 * 86400
+        expr: vaultgrid_relay_revocations_remaining_seconds < 2 * 86400 or vaultgrid_enclave_revocations_remaining_seconds < 2 * 86400 or min(vaultgrid_expiry_remaining_seconds{kind="list",stage="urgent",owner!~".*/cluster/.*"})
         for: 5m
         labels: { severity: critical }
         annotations:

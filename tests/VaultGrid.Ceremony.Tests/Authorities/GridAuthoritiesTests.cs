@@ -31,7 +31,7 @@ public class GridAuthoritiesTests
         foreach (var authority in trusted.Authorities)
         {
             var list = trusted.ListOf(authority)!;
-            var days = authority.Role == CertificateRole.Root ? 400 : 21;
+            var days = authority.Role == CertificateRole.Root ? 400 : 120;
             Assert.Equal((1ul, 0, TestGrid.Start.AddDays(days)), (list.Number, list.Revoked.Count, list.NextUpdate));
         }
     }

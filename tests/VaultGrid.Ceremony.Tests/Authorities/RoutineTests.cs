@@ -10,15 +10,45 @@ public sealed class RoutineTests : IDisposable
     private readonly TestGrid _grid = new();
 
     [Theory]
-    [InlineData(294, Renewal.NotDue)]
-    [InlineData(295, Renewal.Due)]
+    [InlineData(209, Renewal.NotDue)]
+    [InlineData(210, Renewal.Due)]
     [InlineData(366, Renewal.Expired)]
     [InlineData(400, Renewal.Expired)]
     [InlineData(1500, Renewal.Expired)]
-    public void Certificate_is_due_from_70_days_before_its_end_until_then(int day, Renewal renewal)
+    public void Certificate_is_due_from_155_days_before_its_end_until_then(int day, Renewal renewal)
     {
         _ = Admin(1);
         Assert.Equal(renewal, Assert.Single(CurrentOn(day)).Renewal);
+    }
+
+    [Theory]
+    [InlineData(80)]
+    [InlineData(92)]
+    [InlineData(104)]
+    [InlineData(119)]
+    public void No_certificate_is_ever_announced_while_visits_keep_the_lists_alive(int interval)
+    {
+        _ = Admin(1);
+        for (var day = interval; day < 3 * 365; day += interval)
+        {
+            var current = Assert.Single(CurrentOn(day));
+            Assert.Equal(ExpiryStage.Later, ValidityPeriod.Of(current.Certificate).StageAt(_grid.Time.Now));
+            if (current.Renewal == Renewal.Due)
+                _ = Renew(current.Certificate);
+        }
+    }
+
+    [Fact]
+    public void Directory_with_weekly_lists_keeps_them_and_renews_70_days_ahead()
+    {
+        foreach (var file in Directory.GetFiles(_grid.Files["authorities"], "list-lifetime", SearchOption.AllDirectories))
+            File.WriteAllText(file, "1814400\n");
+        _ = _grid.Reopen().Value;
+        _ = Admin(1);
+
+        Assert.Equal(TimeSpan.FromDays(21), _grid.Grid.MaxVisitInterval);
+        Assert.Equal(Renewal.NotDue, Assert.Single(CurrentOn(294)).Renewal);
+        Assert.Equal(Renewal.Due, Assert.Single(CurrentOn(295)).Renewal);
     }
 
     [Fact]

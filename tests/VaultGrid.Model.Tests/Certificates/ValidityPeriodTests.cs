@@ -31,4 +31,18 @@ public sealed class ValidityPeriodTests
     [InlineData(366, ExpiryStage.Expired)]
     public void A_year_passes_through_all_stages(int day, ExpiryStage stage) =>
         Assert.Equal(stage, new ValidityPeriod(Start, Start.AddDays(365)).StageAt(Start.AddDays(day)));
+
+    [Theory]
+    [InlineData(94, ExpiryStage.Later)]
+    [InlineData(95, ExpiryStage.Soon)]
+    [InlineData(114, ExpiryStage.Urgent)]
+    public void Quarterly_list_is_announced_only_after_a_missed_visit(int day, ExpiryStage stage) =>
+        Assert.Equal(stage, new ValidityPeriod(Start, Start.AddDays(120)).StageAt(Start.AddDays(day)));
+
+    [Theory]
+    [InlineData(21, 330)]
+    [InlineData(120, 280)]
+    [InlineData(730, 80)]
+    public void Renewal_begins_earlier_for_rarer_visits_but_never_at_once(int lead, int day) =>
+        Assert.Equal(Start.AddDays(day), new ValidityPeriod(Start, Start.AddDays(400)).RenewalAhead(TimeSpan.FromDays(lead)));
 }

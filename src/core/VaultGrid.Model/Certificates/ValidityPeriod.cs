@@ -6,15 +6,25 @@ namespace VaultGrid.Model.Certificates;
 public readonly record struct ValidityPeriod(DateTimeOffset From, DateTimeOffset Until)
 {
     private static readonly TimeSpan LongestNotice = TimeSpan.FromDays(35);
+    private static readonly TimeSpan QuietQuarter = TimeSpan.FromDays(95);
+    private static readonly TimeSpan MinQuarterlyLifetime = TimeSpan.FromDays(110);
 
     /// <summary>35 days, or two fifths of the lifetime if that is less.</summary>
-    /// <remarks>The promise is 30 days or a third. The rest is for whoever looks only now and then.</remarks>
-    public TimeSpan Notice => TimeSpan.FromTicks(Math.Clamp((Until - From).Ticks / 5 * 2, 0, LongestNotice.Ticks));
+    /// <remarks>What lasts 110 days or more isn't announced in its first 95, so that whoever comes each quarter is never warned.</remarks>
+    public TimeSpan Notice
+    {
+        get
+        {
+            var lifetime = Until - From;
+            var ticks = lifetime < MinQuarterlyLifetime ? lifetime.Ticks / 5 * 2 : (lifetime - QuietQuarter).Ticks;
+            return TimeSpan.FromTicks(Math.Clamp(ticks, 0, LongestNotice.Ticks));
+        }
+    }
 
     /// <summary>When the announcements begin.</summary>
     public DateTimeOffset SoonFrom => Until - Notice;
 
-    /// <summary>When the routine begins to renew it: a whole notice before anybody is warned.</summary>
+    /// <summary>When the routine begins to renew it at the latest: a whole notice before anybody is warned.</summary>
     public DateTimeOffset RenewalFrom => SoonFrom - Notice;
 
     /// <summary>When the announcements end, also of what nobody has renewed.</summary>
@@ -32,6 +42,15 @@ public readonly record struct ValidityPeriod(DateTimeOffset From, DateTimeOffset
     {
         ArgumentNullException.ThrowIfNull(list);
         return new(list.ThisUpdate, list.NextUpdate);
+    }
+
+    /// <summary>When a routine begins to renew it that has to look so far ahead, because its next visit may be late.</summary>
+    /// <remarks>Never in its first fifth, so that a routine that is repeated renews nothing twice.</remarks>
+    public DateTimeOffset RenewalAhead(TimeSpan lead)
+    {
+        var (wanted, earliest) = (Until - lead, From + ((Until - From) / 5));
+        var from = wanted < earliest ? earliest : wanted;
+        return from < RenewalFrom ? from : RenewalFrom;
     }
 
     /// <summary>The stage at a moment.</summary>

@@ -120,7 +120,7 @@ public sealed class GridRights
         if (Assignments.CountBy(assigned => assigned.Cluster).FirstOrDefault(count => count.Value > 1) is { Value: > 1 } twice)
             return $"cluster {twice.Key} is assigned twice";
 
-        // Without new revocation lists enclaves take no approval within a week, not even one of better rights.
+        // Without new revocation lists enclaves come to take no approval, not even one of better rights.
         return Lines
             .OfType<Grant>()
             .Any(grant =>

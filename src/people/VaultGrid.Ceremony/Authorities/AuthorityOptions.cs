@@ -7,8 +7,8 @@ namespace VaultGrid.Ceremony.Authorities;
 /// <summary>How a grid's authorities are made and how long what they issue lasts.</summary>
 public sealed record AuthorityOptions
 {
-    /// <summary>21 days: one missed weekly visit is announced, and leaves another week.</summary>
-    public static TimeSpan FirstListLifetime { get; } = TimeSpan.FromDays(21);
+    /// <summary>120 days: a missed quarterly visit is announced, and leaves 25 days.</summary>
+    public static TimeSpan FirstListLifetime { get; } = TimeSpan.FromDays(120);
 
     /// <summary>400 days: the Root's key leaves its safe once a year.</summary>
     public static TimeSpan FirstRootListLifetime { get; } = TimeSpan.FromDays(400);

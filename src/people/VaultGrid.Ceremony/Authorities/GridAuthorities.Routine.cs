@@ -2,7 +2,7 @@ using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Ceremony.Authorities;
 
-/// <content>What the weekly routine goes by (docs/calendar.md).</content>
+/// <content>What the routine goes by (docs/calendar.md).</content>
 public sealed partial class GridAuthorities
 {
     /// <summary>
@@ -13,6 +13,17 @@ public sealed partial class GridAuthorities
 
     /// <summary>False for a directory that was made without lifetimes for its lists, and was never given any.</summary>
     public bool HasListLifetimes => AuthoritiesAtHand.All(ca => Folder(ca.Identity)!.ListLifetime is not null);
+
+    /// <summary>The longest time until the next visit: after it, the first of the lists that are signed here is overdue.</summary>
+    public TimeSpan MaxVisitInterval =>
+        AuthoritiesAtHand
+            .Where(ca => ca.Role != CertificateRole.Root)
+            .Select(ca => _options.ListLifetime ?? Folder(ca.Identity)!.ListLifetime ?? _options.ListValidity)
+            .DefaultIfEmpty()
+            .Min();
+
+    /// <summary>True where a certificate's end could be announced before the next visit.</summary>
+    public bool IsDue(RoleCertificate certificate) => IsDue(certificate, MaxVisitInterval);
 
     /// <summary>
     /// The certificates of all holders under <see cref="AuthoritiesAtHand"/>. Those that were meant to end are left out after a while.
@@ -39,6 +50,7 @@ public sealed partial class GridAuthorities
 
         // A crash may have left an entry without its certificate.
         var all = issued.OfType<RoleCertificate>().ToList();
+        var visitInterval = MaxVisitInterval;
         var counting = all.FindAll(each => RevocationOf(each) is null);
         return
         [
@@ -51,7 +63,7 @@ public sealed partial class GridAuthorities
             new(
                 newest,
                 previous is not null && MayStillHold(previous, newest) ? previous : null,
-                RenewalOf(newest, authority, IsSuperseded(newest))
+                RenewalOf(newest, authority, visitInterval, IsSuperseded(newest))
             );
 
         // After a late renewal its holder has as long to fetch it as after an expiry.
@@ -64,8 +76,14 @@ public sealed partial class GridAuthorities
             || (newest.Identity.Node is not null && !newest.Equals(counting.FindLast(each => each.Identity == newest.Identity)));
     }
 
-    private Renewal RenewalOf(RoleCertificate certificate, RoleCertificate authority, bool isSuperseded) =>
-        Now < ValidityPeriod.Of(certificate).RenewalFrom ? Renewal.NotDue
+    private bool IsDue(RoleCertificate certificate, TimeSpan visitInterval)
+    {
+        var period = ValidityPeriod.Of(certificate);
+        return Now >= period.RenewalAhead(visitInterval + period.Notice);
+    }
+
+    private Renewal RenewalOf(RoleCertificate certificate, RoleCertificate authority, TimeSpan visitInterval, bool isSuperseded) =>
+        !IsDue(certificate, visitInterval) ? Renewal.NotDue
         : IssuerOf(certificate)!.Lapses(certificate.Serial) ? Renewal.Lapses
         : isSuperseded ? Renewal.Superseded
         : Now > certificate.NotAfter ? Renewal.Expired

@@ -11,7 +11,7 @@ internal sealed class ListLifetimeOptions : OptionGroup
     private static readonly TimeSpan Longest = TimeSpan.FromDays(730);
 
     public Option<TimeSpan?> Others { get; } =
-        Inputs.Span("--list-lifetime", "How long the lists of the CAs below the Root last, 1h to 730d; remembered, at first 21d");
+        Inputs.Span("--list-lifetime", "How long the lists of the CAs below the Root last, 1h to 730d; remembered, at first 120d");
 
     public Option<TimeSpan?> Root { get; } =
         Inputs.Span("--root-list-lifetime", "How long the Root's list lasts, 1h to 730d; remembered, at first 400d");

@@ -135,6 +135,6 @@ internal sealed class GridInitCommand()
             .AddUnlessWritten(turn.Home[$"{OwnDirectory.Kit}/rights.txt"], Encoding.UTF8.GetBytes(RightsText(charter)))
             .Write();
         turn.Ask($"keep a copy of {turn.Home[OwnDirectory.Kit]} at another site, and at the end erase the other copies of the folder");
-        turn.Ask("put the weekly routine into somebody's calendar, and run 'vaultgrid doctor' before you deposit funds");
+        turn.Ask("put the quarterly routine into somebody's calendar, and run 'vaultgrid doctor' before you deposit funds");
     }
 }

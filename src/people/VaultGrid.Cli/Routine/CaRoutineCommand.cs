@@ -10,7 +10,7 @@ namespace VaultGrid.Cli.Routine;
 internal sealed class CaRoutineCommand()
     : LeafCommand(
         "routine",
-        "The weekly visit: sign new revocation lists, renew the certificates that are due, and write one parcel for 'grid routine'",
+        "The quarterly visit: sign new revocation lists, renew the certificates that are due, and write one parcel for 'grid routine'",
         "vaultgrid ca routine ca --out parcel.pem --passphrase-file ca.pass"
     )
 {
@@ -119,11 +119,11 @@ internal sealed class CaRoutineCommand()
     {
         if (!authorities.HasListLifetimes)
             run.Screen.Progress(
-                "warning: lists of this directory last 7 days, which forgives no late visit: give --list-lifetime 21d once, and --root-list-lifetime 400d with the Root's key"
+                "warning: lists of this directory last 7 days, which forgives no late visit: give --list-lifetime 120d once, and --root-list-lifetime 400d with the Root's key"
             );
         foreach (var ca in authorities.AuthoritiesAtHand.Append(authorities.Root).Distinct())
         {
-            if (run.Now >= ValidityPeriod.Of(ca).RenewalFrom)
+            if (authorities.IsDue(ca))
                 run.Screen.Progress($"warning: {ca.Identity} ends at {UtcTime.Format(ca.NotAfter)}: replace it with 'vaultgrid ca rotate'");
         }
     }

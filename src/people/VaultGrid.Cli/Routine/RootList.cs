@@ -12,12 +12,15 @@ internal sealed class RootList(Invocation run, GridAuthorities authorities)
     private ValidityPeriod Period =>
         authorities.Trusted().OrEnd().ListOf(authorities.Root) is { } list ? ValidityPeriod.Of(list) : new(run.Now, run.Now);
 
+    // Nobody has to fetch a list, so it only has to outlast the others. That keeps the key in its safe for three quarterly visits of four.
+    private DateTimeOffset DueFrom => Period.RenewalAhead(authorities.MaxVisitInterval);
+
     /// <summary>Signs the list if that is asked for, or if it is due and the key is there. Gives what it has signed.</summary>
     public List<RevocationList> Sign(SecretBytes passphrase, bool isAsked)
     {
         if (isAsked)
             return [authorities.RefreshList(authorities.Root.Identity, passphrase).OrEnd()];
-        if (run.Now < Period.RenewalFrom || !authorities.AuthoritiesAtHand.Contains(authorities.Root))
+        if (run.Now < DueFrom || !authorities.AuthoritiesAtHand.Contains(authorities.Root))
             return [];
 
         // Its token may lie in the safe, which must not hold up the other lists.
@@ -33,10 +36,10 @@ internal sealed class RootList(Invocation run, GridAuthorities authorities)
         if (authorities.AuthoritiesAtHand.All(authority => authority.Role == CertificateRole.ClusterCa))
             return report;
         var period = Period;
-        var (from, until) = (UtcTime.Format(period.RenewalFrom), UtcTime.Format(period.Until));
+        var (from, until) = (UtcTime.Format(DueFrom), UtcTime.Format(period.Until));
         report.Json["rootKeyNeededFrom"] = from;
         report.Json["rootListUntil"] = until;
-        if (run.Now < period.RenewalFrom)
+        if (run.Now < DueFrom)
             return report.Line($"the Root's key is needed next from {from}; its list lasts until {until}");
         if (run.Now < period.Until)
         {
