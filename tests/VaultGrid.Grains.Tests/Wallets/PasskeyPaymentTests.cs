@@ -35,7 +35,9 @@ public sealed class PasskeyPaymentTests(WalletSite site) : WalletTests(site)
         foreach (var passkey in passkeys)
             Assert.Null((await grid.ApproveAsync(request.Request.Id, Touch(passkey, request), Cancellation)).Refusal);
         Assert.Contains("own keys", (await account.SendAsync("touched")).Detail, StringComparison.Ordinal);
-        Assert.Null((await grid.GetRequestAsync(request.Request.Id, Cancellation)).Value.Refusal);
+        var status = (await grid.GetRequestAsync(request.Request.Id, Cancellation)).Value;
+        Assert.Null(status.Refusal);
+        Assert.Equal(1, RequestBrief.ProgressOf(request.Request, [], policy, status).OwnKeysMissing);
         Assert.Equal(RefusalCode.ApprovalQuorum, (await grid.ExecuteAsync(request.Request.Id, Cancellation)).Code());
         await account.ApproveAsync(payment, 0);
         await account.UntilAsync("touched", Sent);

@@ -33,6 +33,24 @@ public sealed class PasskeyTests
         )}} {{Origin}}"],"passkeysBeside":"0","paths":[],"permissions":[],"predecessor":"none","quorum":"1","refresh":"none","v":4}
         """;
 
+    [Theory]
+    [InlineData(0, 0, 2, 0, 0)]
+    [InlineData(1, 0, 2, 1, 1)]
+    [InlineData(2, 0, 2, 2, 2)]
+    [InlineData(1, 0, 1, 1, 1)]
+    [InlineData(1, 1, 1, 0, 0)]
+    [InlineData(2, 1, 1, 1, 1)]
+    public void Progress_tells_of_the_own_keys_that_passkeys_wait_for(int beside, int own, int passkeys, int missing, int ownKeysMissing)
+    {
+        var approvers = Own.TakeLast(own).Concat(new[] { First, Second }.Take(passkeys)).Select(one => PolicyAdmin.Of(one.Parsed));
+
+        var progress = ApprovalProgress.Count(Request.Request, [], Policy(beside), approvers, default);
+
+        Assert.Equal((missing, ownKeysMissing), (progress.Missing, progress.OwnKeysMissing));
+        Assert.Equal(missing == 0 ? 0 : passkeys, progress.Uncounted.Count);
+        Assert.Equal(missing == 0, progress.Text.EndsWith("no more needed", StringComparison.Ordinal));
+    }
+
     [Fact]
     public void Passkeys_count_once_the_own_keys_beside_them_have_approved()
     {

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using VaultGrid.Model.Rules;
 
 namespace VaultGrid.Model;
@@ -5,17 +6,33 @@ namespace VaultGrid.Model;
 /// <summary>Who has approved a request, who can still help, and how many are missing. For display: enclaves count for themselves.</summary>
 /// <param name="Approved">The policy's administrators who have approved.</param>
 /// <param name="Waiting">Those whose approval could still count.</param>
-/// <param name="Missing">
-/// The fewest further approvals. Limits that are used up, or passkeys that don't count yet, can call for more.
-/// </param>
+/// <param name="Missing">The fewest further approvals. Limits that are used up can call for more.</param>
 public sealed record ApprovalProgress(IReadOnlyList<NamedAdmin> Approved, IReadOnlyList<NamedAdmin> Waiting, int Missing)
 {
-    /// <summary>All of it in one line.</summary>
-    public string Text =>
-        (Approved.Count == 0 ? "nobody has approved" : $"approved by {string.Join(", ", Approved)}")
-        + (Missing == 0 ? "; no more needed" : $"; {Missing} more needed, from {string.Join(", ", Waiting)}");
+    /// <summary>Those of <see cref="Approved"/> whose passkeys don't count yet.</summary>
+    public IReadOnlyList<NamedAdmin> Uncounted { get; init; } = [];
 
-    /// <summary>Counts by the groups of the permits that fit the request, and otherwise by the policy's quorum.</summary>
+    /// <summary>How many of the missing approvals have to be given with own keys, because of <see cref="Uncounted"/>.</summary>
+    public int OwnKeysMissing { get; init; }
+
+    /// <summary>Why the key's rules last refused it, where no approval seems to be missing. The grid's word.</summary>
+    public string? Hindrance { get; init; }
+
+    /// <summary>All of it in one line.</summary>
+    public string Text => $"{(Approved.Count == 0 ? "nobody has approved" : $"approved by {string.Join(", ", Approved)}")}; {Outlook}";
+
+    private string Outlook =>
+        this switch
+        {
+            { Missing: 0, Hindrance: null } => "no more needed",
+            { Missing: 0 } => $"enough in number, but last refused: {Hindrance}",
+            { OwnKeysMissing: 0 } => Needed,
+            _ => $"{Needed}; {OwnKeysMissing} must use their own key, since passkeys don't count without that",
+        };
+
+    private string Needed => $"{Missing} more needed, from {string.Join(", ", Waiting)}";
+
+    /// <summary>Counts as <see cref="Count"/> does, as if all had approved with their own keys and no permit had ended.</summary>
     /// <param name="request">The request.</param>
     /// <param name="document">The document that it names, if any.</param>
     /// <param name="policy">The policy under which it is approved.</param>
@@ -23,12 +40,52 @@ public sealed record ApprovalProgress(IReadOnlyList<NamedAdmin> Approved, IReadO
     public static ApprovalProgress Of(Request request, ReadOnlySpan<byte> document, KeyPolicy policy, IEnumerable<string> approvers)
     {
         ArgumentNullException.ThrowIfNull(policy);
+        return Count(request, document, policy, policy.Admins.IntersectBy(approvers, admin => admin.Identity), DateTimeOffset.MinValue);
+    }
+
+    /// <summary>
+    /// Counts those whom <see cref="ApprovalCheck.WhoCounts"/> leaves: by the groups of the permits that fit the request, and otherwise by
+    /// the policy's quorum.
+    /// </summary>
+    /// <param name="request">The request.</param>
+    /// <param name="document">The document that it names, if any.</param>
+    /// <param name="policy">The policy under which it is approved.</param>
+    /// <param name="approvers">Those who approved, each with the key that they used; strangers are left out.</param>
+    /// <param name="now">Permits that have ended by then are left out.</param>
+    public static ApprovalProgress Count(
+        Request request,
+        ReadOnlySpan<byte> document,
+        KeyPolicy policy,
+        IEnumerable<PolicyAdmin> approvers,
+        DateTimeOffset now
+    )
+    {
+        ArgumentNullException.ThrowIfNull(policy);
+        var permits = Permits(request, document, policy, now);
+        ImmutableArray<PolicyAdmin> given = [.. approvers.Where(policy.Lists).DistinctBy(admin => admin.Identity)];
+        var counted = ApprovalCheck.WhoCounts(given, policy);
+        var (withPasskeys, without) = (Tally(permits, policy, given), Tally(permits, policy, counted));
+        if (counted.Length == given.Length || without.Missing == 0)
+            return withPasskeys;
+
+        // Anybody's own key helps to make the passkeys count, unless own keys alone get there sooner.
+        var untilPasskeysCount = policy.Passkeys!.Beside - counted.Length;
+        var missing = Math.Min(without.Missing, Math.Max(withPasskeys.Missing, untilPasskeysCount));
+        return new(withPasskeys.Approved, [.. policy.Admins.Except(counted).Select(admin => policy.Named(admin.Identity))], missing)
+        {
+            Uncounted = [.. withPasskeys.Approved.Except(without.Approved)],
+            OwnKeysMissing = Math.Min(missing, untilPasskeysCount),
+        };
+    }
+
+    private static ApprovalProgress Tally(List<PolicyRule[]> effects, KeyPolicy policy, ImmutableArray<PolicyAdmin> approvers)
+    {
         var admins = policy.Admins.Select(admin => admin.Identity).ToList();
-        var approved = admins.Intersect(approvers).ToHashSet();
+        var approved = approvers.Select(admin => admin.Identity).ToHashSet();
         Need quorum = new(Math.Max(0, policy.Quorum - approved.Count), admins);
 
         // Each effect takes its nearest permit, and the request waits for the effect that is furthest from one.
-        var needs = Permits(request, document, policy).Select(permits => permits.Select(NeedOf).ToList()).DefaultIfEmpty([quorum]).ToList();
+        var needs = effects.Select(permits => permits.Select(NeedOf).ToList()).DefaultIfEmpty([quorum]).ToList();
         var helpers = needs.Where(ways => ways.TrueForAll(way => way.Missing > 0)).SelectMany(ways => ways).SelectMany(way => way.From);
         return new ApprovalProgress(
             [.. admins.Where(approved.Contains).Select(policy.Named)],
@@ -50,7 +107,7 @@ public sealed record ApprovalProgress(IReadOnlyList<NamedAdmin> Approved, IReadO
     }
 
     // For each effect, the permits that approvals can satisfy. Empty where rules don't decide, or have none for an effect.
-    private static List<PolicyRule[]> Permits(Request request, ReadOnlySpan<byte> document, KeyPolicy policy)
+    private static List<PolicyRule[]> Permits(Request request, ReadOnlySpan<byte> document, KeyPolicy policy, DateTimeOffset now)
     {
         if (request is not SignRequest sign || policy.Rules is not { } rules)
             return [];
@@ -59,10 +116,12 @@ public sealed record ApprovalProgress(IReadOnlyList<NamedAdmin> Approved, IReadO
         {
             if (rules.Judge(reading, self: null, policy.Quorum) is not Judgement.Permitted permitted)
                 return [];
-            all.AddRange(permitted.Settlement.Effects.Select(one => one.Permits.Where(permit => permit.Callers.IsEmpty).ToArray()));
+            all.AddRange(permitted.Settlement.Effects.Select(one => one.Permits.Where(IsOpen).ToArray()));
         }
 
         return all.Exists(permits => permits.Length == 0) ? [] : all;
+
+        bool IsOpen(PolicyRule permit) => permit.Callers.IsEmpty && (permit.Ends is null || permit.Ends > now);
     }
 
     private sealed record Need(int Missing, IReadOnlyList<string> From);

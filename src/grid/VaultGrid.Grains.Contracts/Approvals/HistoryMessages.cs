@@ -26,6 +26,9 @@ public sealed record HistoryQuery(
     /// </summary>
     [Id(7)]
     public string? Awaits { get; init; }
+
+    /// <summary>The value of <see cref="Awaits"/> that stands for all administrators.</summary>
+    public const string Anybody = "anybody";
 }
 
 /// <summary>A page of the request history.</summary>

@@ -123,6 +123,10 @@ public sealed record RequestReport
     /// <summary>The clients that have compared it with their orders, each once; null for none.</summary>
     [Id(31), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ImmutableArray<ComparisonReport>? Comparisons { get; init; }
+
+    /// <summary>The hashes of the keys that approved. Told with each answer about one open request, and never stored.</summary>
+    [Id(32), JsonIgnore]
+    public ImmutableArray<Hash256>? ApproverKeys { get; init; }
 }
 
 /// <summary>One signature of a document.</summary>

@@ -32,7 +32,7 @@ internal sealed class ApprovalGathering(
         instruments.OnApproved(gathered.Approvals.Length - stored.Approvals.Length);
         if (stored.Report is not null && gathered.Approvals == stored.Approvals)
             return report;
-        return await SaveAsync(stored, report with { Approvers = gathered.Identities }, gathered, cancellationToken);
+        return await SaveAsync(stored, gathered.In(report), gathered, cancellationToken);
     }
 
     /// <summary>True if the silo can tell that the approvals are too few. If it doesn't know the policy, an enclave has to say.</summary>

@@ -159,5 +159,13 @@ internal sealed record Gathered(ImmutableArray<GivenApproval> Approvals, Immutab
 {
     public ImmutableArray<string> Identities => [.. Admins.Select(admin => admin.Identity)];
 
+    /// <summary>The report with these as its approvers.</summary>
+    public RequestReport In(RequestReport report) =>
+        report with
+        {
+            Approvers = Identities,
+            ApproverKeys = [.. Admins.Select(admin => admin.Key)],
+        };
+
     public Gathered Without(int place) => new(Approvals.RemoveAt(place), Admins.RemoveAt(place));
 }

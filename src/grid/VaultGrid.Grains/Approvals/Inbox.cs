@@ -21,19 +21,14 @@ internal sealed class Inbox(
         return new Refusal(RefusalCode.RequestUnknown, $"there is no request {request} on which {admin} decides");
     }
 
-    /// <summary>Leaves those of a page that wait for the administrator.</summary>
+    /// <summary>Leaves those of a page that wait for the administrator, or for <see cref="HistoryQuery.Anybody"/>.</summary>
     public async Task<HistoryPage> NarrowAsync(string admin, HistoryPage page, CancellationToken cancellationToken)
     {
         var now = time.GetUtcNow();
         var waiting = ImmutableArray.CreateBuilder<RequestReport>();
         foreach (var listed in page.Requests.Where(one => one.State == RequestState.Open && one.Expires >= now && !one.IsRejectedBy(admin)))
         {
-            var record = await reader.FindAsync(listed.RequestId, cancellationToken);
-            if (record.Report is not { } report || await FindPolicyAsync(admin, report, cancellationToken) is not { } policy)
-                continue;
-
-            // A passkey's approval that doesn't count yet leaves the request waiting for its holder's own key.
-            if (ApprovalCheck.WhoCounts(screen.Recall(record.Approvals).Admins, policy).All(approver => approver.Identity != admin))
+            if (await WaitsForAsync(admin, await reader.FindAsync(listed.RequestId, cancellationToken), cancellationToken))
                 waiting.Add(listed);
         }
 
@@ -41,6 +36,32 @@ internal sealed class Inbox(
         {
             Requests = waiting.ToImmutable(),
         };
+    }
+
+    private async Task<bool> WaitsForAsync(string admin, RequestRecord record, CancellationToken cancellationToken)
+    {
+        if (record.Report is not { } report || !RequestDocument.Parse(report.Request.Span).Is(out var document, out _))
+            return false;
+        if (await IsOvertakenAsync(document.Request, cancellationToken))
+            return false;
+        if (admin == HistoryQuery.Anybody)
+            return true;
+
+        // A passkey's approval that doesn't count yet leaves the request waiting for its holder's own key.
+        return await FindPolicyAsync(admin, report, cancellationToken) is { } policy
+            && ApprovalCheck.WhoCounts(screen.Recall(record.Approvals).Admins, policy).All(approver => approver.Identity != admin);
+    }
+
+    // A later policy has ended it. It stays open until somebody tries it, but no approval revives it.
+    private async Task<bool> IsOvertakenAsync(Request request, CancellationToken cancellationToken)
+    {
+        if (request is not (SignRequest or ChangePolicyRequest) || request.ExistingKey() is not { } key)
+            return false;
+
+        // Looking for its policy first brings one that another site has put in force.
+        _ = await policies.FindAsync(grains, request, cancellationToken);
+        var inForce = await policies.InForceAsync(grains, key, request.Clusters?.All ?? [request.Cluster], cancellationToken);
+        return inForce is not null && inForce.Hash() != request.Policy;
     }
 
     // The policy that the request names; null where the administrator has no say. Nobody approves a call, an item or a replacement.

@@ -6,7 +6,7 @@ namespace VaultGrid.Grains.Approvals;
 /// </summary>
 internal sealed class LapsedApprovals(IGrainFactory grains, ApprovalScreen screen, SiteTallies siteTallies, PolicyView policies)
 {
-    /// <summary>The record with the approvals that still count; the same one where all do.</summary>
+    /// <summary>The record with the approvals that still count, and their keys.</summary>
     public async ValueTask<RequestRecord> RemoveFromAsync(RequestRecord record, CancellationToken cancellationToken)
     {
         // The Root that is to go may have revoked everybody, and enclaves take such approvals if all administrators give one.
@@ -19,7 +19,7 @@ internal sealed class LapsedApprovals(IGrainFactory grains, ApprovalScreen scree
         if (request is SignRequest && await policies.FindAsync(grains, request, cancellationToken) is { } policy && policy.Keeps(request))
             left = screen.Recall([.. left.Approvals.Where((_, place) => policy.Lists(left.Admins[place]))]);
         if (left.Approvals.Length == record.Approvals.Length)
-            return record;
+            return record with { Report = left.In(report) };
 
         if (
             request.Policies is not null
@@ -27,6 +27,6 @@ internal sealed class LapsedApprovals(IGrainFactory grains, ApprovalScreen scree
             && await siteTallies.OfAsync(request, cancellationToken) is { } sites
         )
             report = report with { Parts = sites.Lacking(left.Admins) };
-        return record with { Report = report with { Approvers = left.Identities }, Approvals = left.Approvals, HasLapsed = true };
+        return record with { Report = left.In(report), Approvals = left.Approvals, HasLapsed = true };
     }
 }

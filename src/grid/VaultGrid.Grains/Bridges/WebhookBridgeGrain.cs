@@ -6,7 +6,9 @@ namespace VaultGrid.Grains.Bridges;
 
 /// <summary>Lets calls in to the webhooks' rows.</summary>
 [StatelessWorker, Reentrant]
-internal sealed class WebhookBridgeGrain(BridgeAdmission admission, IWebhookStore store, IWebhookProbe probe, TimeProvider time) : Grain, IWebhookBridgeGrain
+internal sealed class WebhookBridgeGrain(BridgeAdmission admission, IWebhookStore store, IWebhookProbe probe, TimeProvider time)
+    : Grain,
+        IWebhookBridgeGrain
 {
     private const string Door = "webhooks";
 
@@ -132,7 +134,10 @@ internal sealed class WebhookBridgeGrain(BridgeAdmission admission, IWebhookStor
     {
         var (pending, failed) = await store.CountAsync(webhook, cancellationToken);
         var oldKeysUntil = webhook.Keys.Select(key => key.Until).Where(until => until > time.GetUtcNow()).Max();
-        return new WebhookReport(webhook with { Keys = [] }, pending, failed, oldKeysUntil, NewKey: default) { Problem = await probe.FindProblemAsync(webhook, cancellationToken) };
+        return new WebhookReport(webhook with { Keys = [] }, pending, failed, oldKeysUntil, NewKey: default)
+        {
+            Problem = await probe.FindProblemAsync(webhook, cancellationToken),
+        };
     }
 
     // Somebody else's webhook is refused like an unknown one.

@@ -57,12 +57,12 @@ internal sealed class HolderJudge(
         if (_unusable.TryGetValue(node.Node, out var known))
             return known;
         Lack? ofPhase = node.Phase switch
-            {
-                NodeReport.Member => null,
-                NodeReport.Detached => Lack.Silent,
-                NodeReport.Held => Lack.Held,
-                _ => Lack.Replaced,
-            };
+        {
+            NodeReport.Member => null,
+            NodeReport.Detached => Lack.Silent,
+            NodeReport.Held => Lack.Held,
+            _ => Lack.Replaced,
+        };
         return _unusable[node.Node] = Worse(LapseOf(node.Certificate), ofPhase);
     }
 

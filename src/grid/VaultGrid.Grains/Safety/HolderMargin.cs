@@ -75,8 +75,7 @@ internal sealed record HolderMargin(IReadOnlyList<Holder> Holders, int? Spare, s
     public static HolderMargin OfShares(IReadOnlyList<Holder> holders, int faulty)
     {
         var needed = faulty + 1;
-        int? spare =
-            holders.Count(holder => holder.HasPart) < needed ? null : Math.Max(0, holders.Count(holder => holder.Counts) - needed);
+        int? spare = holders.Count(holder => holder.HasPart) < needed ? null : Math.Max(0, holders.Count(holder => holder.Counts) - needed);
         return new(holders, spare, $"{needed}", "give it more holders with 'vaultgrid hsm reshare' (docs/hsm.md)");
     }
 

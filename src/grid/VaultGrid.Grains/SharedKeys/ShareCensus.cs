@@ -38,7 +38,9 @@ internal sealed record ShareCensus(
 
         // Relays carry no call under expired lists, so another site's silence then says nothing of its holders.
         if (overdue.Any(desk.Sites.IsLocal))
-            overdue.UnionWith(key.Nodes.Where((node, place) => !desk.Sites.IsLocal(node) && asked[place].Refusal?.Code.IsRetriable() is true));
+            overdue.UnionWith(
+                key.Nodes.Where((node, place) => !desk.Sites.IsLocal(node) && asked[place].Refusal?.Code.IsRetriable() is true)
+            );
         return new ShareCensus(told.ToImmutable(), statements.ToImmutable()) { AwaitLists = [.. overdue] };
     }
 

@@ -34,7 +34,10 @@ internal sealed partial class SharedKeyGrain
                         key.Holders[place].Device,
                         IsReplacement: key.Holders[place] != key.Version.Holders[place],
                         census.CertificateOf(share.Node)
-                    ) { AwaitsLists = census.AwaitLists.Contains(share.Node) }
+                    )
+                    {
+                        AwaitsLists = census.AwaitLists.Contains(share.Node),
+                    }
             );
         var outdated =
             from learnt in kept.State.Versions

@@ -45,7 +45,7 @@ internal static class ParameterDescriptions
             "cluster" => ("A cluster's number.", TextForms.SchemaOf<ClusterId>()),
             "cursor" => ("An event's cursor.", Text("17-9f2c4e0a1b3d5")),
             "customer" => ("Only requests of this customer's clusters.", Text("acme")),
-            "awaits" => ("Only open requests on which this administrator has yet to decide.", Text("vaultgrid://admin/1")),
+            "awaits" => ("Only open requests on which this administrator, or `anybody`, has yet to decide.", Text("vaultgrid://admin/1")),
             "domain" => ("A Domain's id.", TextForms.SchemaOf<DomainId>()),
             "freezes" => ("`true` has the key's freezes stated too.", new OpenApiSchema { Type = JsonSchemaType.Boolean }),
 "first" => ("The size of the earlier log, for a proof of consistency.", Number(0)),

@@ -86,7 +86,8 @@ internal sealed class DeliveryQueue(ISqlTables tables, IGrainStorageSerializer s
     }
 
     /// <summary>Records a try that belongs to no delivery.</summary>
-    public Task RecordAsync(Webhook webhook, WebhookTryReport tried) => tables.WriteAsync([Insert(webhook.Id, tried)], CancellationToken.None);
+    public Task RecordAsync(Webhook webhook, WebhookTryReport tried) =>
+        tables.WriteAsync([Insert(webhook.Id, tried)], CancellationToken.None);
 
     /// <summary>Removes the tries before a moment, and the deliveries that had ended by then.</summary>
     public Task RemoveAsync(DateTimeOffset before, CancellationToken cancellationToken) =>

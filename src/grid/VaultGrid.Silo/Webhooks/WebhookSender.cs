@@ -48,7 +48,8 @@ internal sealed class WebhookSender : IDisposable
     {
         try
         {
-            var addresses = await ResolveAsync(new Uri(webhook.Url).IdnHost, cancellationToken).WaitAsync(MaxLookup, _time, cancellationToken);
+            var addresses = await ResolveAsync(new Uri(webhook.Url).IdnHost, cancellationToken)
+                .WaitAsync(MaxLookup, _time, cancellationToken);
             return addresses.All(IsAllowed) ? null : Unlisted;
         }
         catch (Exception fault) when (fault is SocketException or ArgumentException or UriFormatException)

@@ -62,6 +62,11 @@ internal static class Inbox
         return ([.. ids.Distinct().Take(MostShown).Reverse()], query.After is not null || ids.Count > MostShown);
     }
 
+    private static string? WorthOf(Request request, byte[]? document, KeyPolicy? policy) =>
+        request is SignRequest sign && policy?.Rules is { } rules
+            ? MoneyText.Of(RequestReadings.Of(sign, document, rules.Book).SelectMany(reading => reading.Effects), rules)
+            : null;
+
     // One that can't be read must not hide the others.
     private static async Task<JsonNode> AddAsync(Invocation run, Report report, RequestId id)
     {
@@ -79,8 +84,14 @@ internal static class Inbox
             json.Insert(0, "id", id.ToString());
             json["headline"] = headline;
             json["approvers"] = new JsonArray([.. status.Approvers.Select(approver => (JsonNode)approver)]);
+            report.Field("  asks", headline);
+            if (WorthOf(request, file.Document, policy) is { } worth)
+            {
+                json["worth"] = worth;
+                report.Field("  worth", worth);
+            }
+
             report
-                .Field("  asks", headline)
                 .Field("  requester's words", $"\"{request.Purpose}\"")
                 .Field(
                     "  approvals",

@@ -94,6 +94,8 @@ internal static class RequestText
             ["approved"] = new JsonArray([.. progress.Approved.Select(Json)]),
             ["waiting"] = new JsonArray([.. progress.Waiting.Select(Json)]),
             ["missing"] = progress.Missing,
+            ["uncounted"] = new JsonArray([.. progress.Uncounted.Select(Json)]),
+            ["ownKeysMissing"] = progress.OwnKeysMissing,
         };
 
     private static JsonObject Json(NamedAdmin admin) => new() { ["identity"] = admin.Identity, ["name"] = admin.Name };

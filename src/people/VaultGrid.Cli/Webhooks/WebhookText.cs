@@ -10,12 +10,13 @@ internal static class WebhookText
 {
     public static JsonNode Json(WebhookStatus webhook) => JsonSerializer.SerializeToNode(webhook, VaultGridJson.Answers.WebhookStatus)!;
 
-    public static string StateOf(WebhookStatus webhook) => webhook switch
-    {
-        { Detail: { } why } => $"{webhook.State}: {why}",
-        { Problem: { } problem } => $"{webhook.State}, but failing: {problem}",
-        _ => webhook.State,
-    };
+    public static string StateOf(WebhookStatus webhook) =>
+        webhook switch
+        {
+            { Detail: { } why } => $"{webhook.State}: {why}",
+            { Problem: { } problem } => $"{webhook.State}, but failing: {problem}",
+            _ => webhook.State,
+        };
 
     public static Report Report(WebhookStatus webhook)
     {

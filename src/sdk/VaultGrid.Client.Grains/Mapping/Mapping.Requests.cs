@@ -28,6 +28,7 @@ internal static partial class Mapping
     [MapProperty(nameof(RequestReport.ExecutesWhenApproved), nameof(RequestStatus.ExecutesWhenApproved), Use = nameof(TrueOrNull))]
     [MapProperty(nameof(RequestReport.Rejections), nameof(RequestStatus.Rejections), Use = nameof(RejectionsOrNull))]
     [MapPropertyFromSource(nameof(RequestStatus.Comparisons), Use = nameof(ComparisonsOf))]
+    [MapPropertyFromSource(nameof(RequestStatus.ApproverKeys), Use = nameof(ApproverKeysOf))]
     [MapperIgnoreTarget(nameof(RequestStatus.InForce))]
     [MapperIgnoreTarget(nameof(RequestStatus.Payer))]
     [MapperIgnoreSource(nameof(RequestReport.Customers)), MapperIgnoreSource(nameof(RequestReport.Executor))]
@@ -74,6 +75,10 @@ internal static partial class Mapping
 
     private static IReadOnlyList<PartSignatureStatus>? SignaturesOrNull(ImmutableArray<PartSignatureReport> signatures) =>
         signatures.IsDefaultOrEmpty ? null : [.. signatures.Select(ToStatus)];
+
+    [UserMapping(Default = false)]
+    private static IReadOnlyList<Hash256>? ApproverKeysOf(RequestReport report) =>
+        report is { State: RequestState.Open, Request.IsEmpty: false, ApproverKeys: { IsEmpty: false } keys } ? [.. keys] : null;
 
     // Listings and events lack the bytes that these are verified against.
     [UserMapping(Default = false)]

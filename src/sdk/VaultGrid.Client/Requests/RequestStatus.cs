@@ -45,6 +45,9 @@ public sealed record RequestStatus
     /// <summary>The identities that the approvals' certificates claim.</summary>
     public IReadOnlyList<string> Approvers { get; init; } = [];
 
+    /// <summary>The hashes of the keys that approved, which tell passkeys from own keys. Only while it is open, and in no listing.</summary>
+    public IReadOnlyList<Hash256>? ApproverKeys { get; init; }
+
     /// <summary>True where the grid executes it once it has its approvals.</summary>
     public bool? ExecutesWhenApproved { get; init; }
 
@@ -161,6 +164,9 @@ public sealed record ClusterProgress(ClusterId Cluster, NodeId? Node = null, Pro
 /// <summary>Which requests are wanted.</summary>
 public sealed record RequestQuery : PageQuery
 {
+    /// <summary>For <see cref="Awaits"/>: the requests on which people can decide. Clients' own calls, for example, are left out.</summary>
+    public const string Anybody = "anybody";
+
     /// <summary>Only this cluster's.</summary>
     public ClusterId? Cluster { get; init; }
 
@@ -174,7 +180,8 @@ public sealed record RequestQuery : PageQuery
     public string? Customer { get; init; }
 
     /// <summary>
-    /// An administrator's identity: only open requests on which they have yet to decide. Follow <c>Next</c> past empty pages.
+    /// An administrator's identity, or <see cref="Anybody"/>: only open requests on which they have yet to decide.
+    /// Follow <c>Next</c> past empty pages.
     /// </summary>
     public string? Awaits { get; init; }
 }

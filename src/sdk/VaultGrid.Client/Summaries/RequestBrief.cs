@@ -108,7 +108,15 @@ public sealed record RequestBrief(
     public static ApprovalProgress ProgressOf(Request request, ReadOnlySpan<byte> document, KeyPolicy policy, RequestStatus status)
     {
         ArgumentNullException.ThrowIfNull(status);
-        var progress = ApprovalProgress.Of(request, document, policy, status.Approvers);
+        ArgumentNullException.ThrowIfNull(policy);
+
+        // An older grid tells no keys. Its approvers are taken to have used their own.
+        var approvers = status.ApproverKeys is { } keys
+            ? status.Approvers.SelectMany(_ => keys, (identity, key) => new PolicyAdmin(identity, key))
+            : policy.Admins.IntersectBy(status.Approvers, admin => admin.Identity);
+        var progress = ApprovalProgress.Count(request, document, policy, approvers, status.Changed);
+        if (progress.Missing == 0 && status is { State: "open", Refusal: { } last } && last.Code == RefusalCode.PolicyRules.Name())
+            progress = progress with { Hindrance = last.Detail };
         var rejecters = (status.Rejections ?? []).Select(rejection => rejection.By).ToHashSet();
         return progress with { Waiting = [.. progress.Waiting.Where(admin => !rejecters.Contains(admin.Identity))] };
     }

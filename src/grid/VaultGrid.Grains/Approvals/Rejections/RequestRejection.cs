@@ -99,7 +99,7 @@ internal sealed class RequestRejection(
         var gathered = screen.Recall(stored.Approvals);
         if (gathered.Admins.ToList().FindIndex(approver => approver.Identity == admin.Identity) is >= 0 and var place)
             gathered = gathered.Without(place);
-        return await stored.SaveAsync(report with { Approvers = gathered.Identities }, gathered.Approvals);
+        return await stored.SaveAsync(gathered.In(report), gathered.Approvals);
     }
 
     // Enclaves hear of it first: one of them may know that a change is in force. The approvals stay, since cancellations need them.

@@ -1,7 +1,7 @@
 // How safe the keys are, as the grid judges it.
 import { all, optional } from '../api.js';
 import { badge } from '../ui/layout.js';
-import { count, said } from '../ui/text.js';
+import { count, quoted, said, who } from '../ui/text.js';
 import { ofHolders } from '../words.js';
 
 const KEYS_SHOWN = 5;
@@ -39,7 +39,16 @@ function needsOf(keys, aspectOf) {
   });
 }
 
+const freezeNeed = (key, { client, by, reason }) => ({
+  tone: 'bad',
+  icon: 'pause',
+  path: 'keys',
+  title: said(`Key ${key.name} is frozen${client ? ` for the client ${client}` : ''}`),
+  about: [said(who(by)), ': ', quoted(reason), ' Payments wait until the key’s quorum lifts the freeze.'],
+});
+
 export const keyNeeds = keys => [
+  ...keys.flatMap(key => (key.freezes ?? []).map(freeze => freezeNeed(key, freeze))),
   ...needsOf(keys, key => ({ tone: holdersTone(key), summary: key.holdersSummary, remedy: key.holdersRemedy })),
   ...needsOf(keys, key => ({ tone: backupTone(key), summary: key.backupSummary, remedy: key.backupRemedy })),
 ];

@@ -1,16 +1,18 @@
-// The list "What needs you". A need is { tone, icon, path, title, about, badges }.
+// The list "What needs you". A need is { tone, icon, path, title, about, badges }; one without a page has no path.
 import { h } from '../ui/dom.js';
 import { icon } from '../ui/icons.js';
 import { link, row } from '../ui/layout.js';
 
 const URGENCY = ['bad', 'warn', 'busy'];
 
+const titleOf = ({ path, title }) => (path ? link(path, title) : h('strong', {}, title));
+
 const entry = need =>
   h(
     'li',
     { class: need.tone },
     icon(need.icon),
-    h('div', {}, link(need.path, need.title), need.about && h('p', { class: 'aside' }, need.about)),
+    h('div', {}, titleOf(need), need.about && h('p', { class: 'aside' }, need.about)),
     row(need.badges),
   );
 

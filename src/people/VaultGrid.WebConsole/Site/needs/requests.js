@@ -1,24 +1,30 @@
 // Requests that wait for people.
-import { get, optional } from '../api.js';
-import { approvalsInShort, headline, warningBadge } from '../requests/listing.js';
+import { all, optional } from '../api.js';
+import { approvalsInShort, headline, warningBadge, worthBadge } from '../requests/listing.js';
 import { withReadings } from '../requests/readings.js';
 import { badge } from '../ui/layout.js';
 import { count, quoted } from '../ui/text.js';
 import { HOUR, msUntil, relative } from '../ui/time.js';
 
-const LOOKED_AT = 200;
+const MAX_READ = 100;
 const SHOWN = 8;
 const SOON_MS = 4 * HOUR;
 
-/** The open requests that expire first, and how many others there are. */
-export async function askOpenRequests() {
-  const page = (await optional(get('/v1/requests', { state: 'open', limit: LOOKED_AT }))) ?? { items: [] };
-  const byExpiry = page.items.toSorted((one, other) => Date.parse(one.expires) - Date.parse(other.expires));
-  return {
-    shown: await withReadings(byExpiry.slice(0, SHOWN)),
-    others: byExpiry.length - SHOWN,
-    hasMore: Boolean(page.next),
-  };
+const isApproved = request => request.reading?.approvals?.missing === 0;
+
+/** The requests on which this caller can decide (for a client, on which anybody can), and how many others there are. */
+export async function askOpenRequests(caller) {
+  const awaits = caller.startsWith('vaultgrid://admin/') ? caller : 'anybody';
+  const waiting = (await optional(all('/v1/requests', { awaits }))) ?? [];
+  const unread = waiting.toSorted((one, other) => Date.parse(one.expires) - Date.parse(other.expires));
+
+  // Those that only wait for a delay or a limit can still be rejected, but must not hide one that lacks approvals.
+  const [lacking, approved] = [[], []];
+  while (unread.length > 0 && lacking.length < SHOWN && approved.length < MAX_READ) {
+    const read = await withReadings(unread.splice(0, SHOWN));
+    for (const request of read) (isApproved(request) ? approved : lacking).push(request);
+  }
+  return { shown: [...lacking, ...approved].slice(0, SHOWN), others: waiting.length - SHOWN };
 }
 
 function requestNeed(request, blocked) {
@@ -31,6 +37,7 @@ function requestNeed(request, blocked) {
     title: headline(request),
     about: quoted(request.reading?.purpose),
     badges: [
+      worthBadge(request),
       warningBadge(request),
       behind > 0 && badge(`blocks ${count(behind, 'payment')}`, 'warn'),
       expiresSoon && badge(['expires ', relative(request.expires)], 'warn'),
@@ -40,10 +47,10 @@ function requestNeed(request, blocked) {
 }
 
 /** `blocked` are the payments that wait behind another. */
-export function requestNeeds({ shown, others, hasMore }, blocked) {
-  const title = hasMore ? 'More open requests' : count(others, 'more open request');
+export function requestNeeds({ shown, others }, blocked) {
+  const title = count(others, 'more open request');
   return [
     ...shown.map(request => requestNeed(request, blocked)),
-    (others > 0 || hasMore) && { tone: 'busy', icon: 'check', path: 'requests?state=open', title },
+    others > 0 && { tone: 'busy', icon: 'check', path: 'requests?state=open', title },
   ];
 }

@@ -7,6 +7,7 @@ import { listAccounts, openPaymentsOf, watchOf } from '../wallet/accounts.js';
 import { ledgerOf } from '../wallet/ledger.js';
 import { inShort, paymentPage } from '../wallet/payments.js';
 import { detailOf } from '../words.js';
+import { depositNeeds, heldDepositsOf } from './deposits.js';
 
 const ACCOUNTS_LOOKED_AT = 100;
 const PAYMENTS_SHOWN = 5;
@@ -15,9 +16,9 @@ const SLOW_MS = HOUR;
 // What a signed payment says when nothing is wrong with it.
 const ON_ITS_WAY = ['waits to be sent', 'waits for a block'];
 
-async function lookAt(account) {
+async function lookAt(account, isFirstOfKey) {
   const [watch, payments] = await Promise.all([watchOf(account), openPaymentsOf(account)]);
-  return { watch, payments };
+  return { watch, payments, held: isFirstOfKey ? await heldDepositsOf(account) : [] };
 }
 
 export async function askAccounts() {
@@ -26,8 +27,9 @@ export async function askAccounts() {
 
   // One after the other, so that a desk with many accounts stays within a caller's limits at the relay.
   for (const account of page.items) {
-    const [{ waits }, seen] = await Promise.all([ledgerOf(account), orProblem(lookAt(account))]);
-    accounts.push({ payments: [], ...account, waits, ...seen });
+    const isFirstOfKey = accounts.every(other => other.key !== account.key || other.problem);
+    const [{ waits }, seen] = await Promise.all([ledgerOf(account), orProblem(lookAt(account, isFirstOfKey))]);
+    accounts.push({ payments: [], held: [], ...account, waits, ...seen });
   }
   return { accounts, hasMore: Boolean(page.next) };
 }
@@ -87,6 +89,7 @@ export function walletNeeds({ accounts, hasMore }) {
   return [
     ...[...watchers.values()].map(watcherNeed),
     ...accounts.flatMap(accountNeeds),
+    ...depositNeeds(accounts.flatMap(account => account.held)),
     hasMore && {
       tone: 'busy',
       icon: 'wallet',

@@ -2,9 +2,11 @@
 import { clustersOf, get, optional } from '../api.js';
 import { askExpiries, gridNeeds } from '../needs/grid.js';
 import { askSafety, keyNeeds } from '../needs/keys.js';
+import { askLimits, limitNeeds } from '../needs/limits.js';
 import { needList } from '../needs/list.js';
 import { askOpenRequests, requestNeeds } from '../needs/requests.js';
 import { askAccounts, blockedPayments, walletNeeds } from '../needs/wallet.js';
+import { askWebhooks, webhookNeeds } from '../needs/webhooks.js';
 import { stateOf } from '../requests/readings.js';
 import { timeline } from '../ui/charts.js';
 import { h } from '../ui/dom.js';
@@ -25,16 +27,26 @@ async function askGrid() {
   return { grid, clusters: await clustersOf(grid) };
 }
 
-const askNeeds = () =>
-  Promise.all([askGrid(), askOpenRequests(), askAccounts(), askExpiries(), askSafety({ cached: true })]);
+const askNeeds = caller =>
+  Promise.all([
+    askGrid(),
+    askOpenRequests(caller),
+    askAccounts(),
+    askExpiries(),
+    askSafety({ cached: true }),
+    askLimits(),
+    askWebhooks(),
+  ]);
 
-function drawNeeds([{ grid, clusters }, open, wallet, expiries, keys]) {
+function drawNeeds([{ grid, clusters }, open, wallet, expiries, keys, limits, webhooks]) {
   const nodes = clusters.flatMap(cluster => cluster.nodes);
   return needList([
     ...gridNeeds(grid, nodes, expiries),
     ...requestNeeds(open, blockedPayments(wallet)),
     ...walletNeeds(wallet),
     ...keyNeeds(keys),
+    ...limitNeeds(limits),
+    ...webhookNeeds(webhooks),
   ]);
 }
 
@@ -85,8 +97,8 @@ function drawActivity([{ clusters }, recent]) {
   );
 }
 
-export default async function ({ rights, live }) {
-  const needs = later(live(askNeeds, drawNeeds, NEEDS_EVERY_MS));
+export default async function ({ caller, rights, live }) {
+  const needs = later(live(() => askNeeds(caller), drawNeeds, NEEDS_EVERY_MS));
   const activity = later(live(askActivity, drawActivity, OTHERS_EVERY_MS));
   return [
     heading('Overview'),

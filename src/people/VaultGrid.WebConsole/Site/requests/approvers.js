@@ -5,7 +5,13 @@ import { aside } from '../ui/layout.js';
 import { count, quoted, said, who } from '../ui/text.js';
 import { hearsayCard } from './hearsay.js';
 
-const MARKS = { approved: ['good', 'tick'], rejected: ['bad', 'cross'], 'not yet': ['plain', 'clock'] };
+const UNCOUNTED = 'approved by passkey, which doesn’t count yet';
+const MARKS = {
+  approved: ['good', 'tick'],
+  rejected: ['bad', 'cross'],
+  'not yet': ['plain', 'clock'],
+  [UNCOUNTED]: ['warn', 'clock'],
+};
 
 /** An administrator's name in the request's policy, always beside their number. */
 export function nameOf(identity, { policy }) {
@@ -26,11 +32,13 @@ function person(name, answer, reason) {
 
 function missing(progress) {
   if (!progress) return aside('The policy of this request is not at hand, so it is unknown how many it takes.');
-  return h(
-    'p',
-    { class: 'tally' },
-    progress.missing === 0 ? 'No more needed' : `${count(progress.missing, 'more approval')} needed`,
-  );
+  const tally = text => h('p', { class: 'tally' }, text);
+  if (progress.hindrance) return [tally('Enough in number, but last refused'), aside(said(progress.hindrance))];
+  if (progress.missing === 0) return tally('No more needed');
+  return [
+    tally(`${count(progress.missing, 'more approval')} needed`),
+    progress.ownKeysMissing > 0 && aside(`${progress.ownKeysMissing} must come from an administrator’s own key.`),
+  ];
 }
 
 // The relay serves this page, so it can't verify the clients' signatures for the reader. The command line does.
@@ -44,10 +52,12 @@ export function approvers(status, reading, isPayment) {
   const isOpen = status.state === 'open';
   const rejections = status.rejections ?? [];
   const hasRejected = admin => rejections.some(({ by }) => by === admin.identity);
-  const awaited = isOpen ? (reading.approvals?.waiting ?? []).filter(admin => !hasRejected(admin)) : [];
+  const { waiting = [], uncounted = [] } = (isOpen && reading.approvals) || {};
+  const awaited = waiting.filter(admin => !hasRejected(admin) && !status.approvers.includes(admin.identity));
+  const answerOf = identity => (uncounted.some(admin => admin.identity === identity) ? UNCOUNTED : 'approved');
   const people = [
     ...rejections.map(({ by, reason }) => person(nameOf(by, reading), 'rejected', reason)),
-    ...status.approvers.map(identity => person(nameOf(identity, reading), 'approved')),
+    ...status.approvers.map(identity => person(nameOf(identity, reading), answerOf(identity))),
     ...awaited.map(admin => person(admin.label, 'not yet')),
   ];
   return hearsayCard(

@@ -16,8 +16,17 @@ export function headline({ action, reading }) {
 export function approvalsInShort({ state, approvals, reading }) {
   const progress = state === 'open' && reading?.approvals;
   if (!progress) return count(approvals, 'approval');
+  if (progress.ownKeysMissing > 0) return `Needs ${count(progress.ownKeysMissing, 'own key')}`;
+  if (progress.hindrance) return 'Held by the rules';
   const given = progress.approved.length;
   return progress.missing === 0 ? 'Has its approvals' : `${given} of ${count(given + progress.missing, 'approval')}`;
+}
+
+/** What it is worth at its policy's prices, such as "1500 USD". */
+export function worthBadge({ reading }) {
+  const line = reading?.facts.find(fact => fact.label === 'worth')?.value;
+  const [, sum, rest] = /^(\S+ \S+) at the policy's prices \(.*\)(.*)$/.exec(line) ?? [];
+  return sum && badge(said(sum + rest), 'plain');
 }
 
 export function warningBadge({ state, reading }) {

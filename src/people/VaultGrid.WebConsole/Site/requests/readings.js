@@ -35,11 +35,14 @@ async function ask(id) {
 
 /** The reading of a request in this status. It costs the relay many calls, so it is asked again only when the status changes. */
 export async function read(status) {
-  const key = [status.requestId, status.hash, status.state, status.changed, status.approvers].join();
+  const { requestId, hash, state, changed, approvers, approverKeys } = status;
+  const key = [requestId, hash, state, changed, approvers, approverKeys].join();
   if (kept.size > READINGS_KEPT) kept.clear();
   if (kept.has(key)) return kept.get(key);
   const reading = await ask(status.requestId);
-  kept.set(key, reading);
+
+  // A listing doesn't show that somebody has replaced their passkey's approval by their own key's.
+  if (approverKeys || !reading.approvals?.ownKeysMissing) kept.set(key, reading);
   return reading;
 }
 

@@ -48,12 +48,13 @@ internal static class Queries
             "awaits",
             query => query.Awaits,
             (query, text) =>
-                CertificateIdentity.Parse(text).Is(out var identity, out _) && identity.Role == CertificateRole.Admin
+                text == RequestQuery.Anybody
+                || (CertificateIdentity.Parse(text).Is(out var identity, out _) && identity.Role == CertificateRole.Admin)
                     ? query with
                     {
                         Awaits = text,
                     }
-                    : Invalid("awaits is an administrator's identity, such as vaultgrid://admin/1")
+                    : Invalid("awaits is an administrator's identity, such as vaultgrid://admin/1, or 'anybody'")
         );
 
     // The grid checks states, types and names, for callers of its grains too.
