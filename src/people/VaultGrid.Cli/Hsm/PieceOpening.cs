@@ -55,7 +55,11 @@ internal sealed class PieceOpening : OptionGroup
     {
         using var own = new OwnKey(run, run.Get(_certificate) ?? run.Get(_key), run.Get(_key), run.Get(_passphrase));
         if (run.Get(_certificate) is not null)
+        {
             _ = PlaceOf(boxes[0], own.Certificate.Key, own.Certificate.Identity.Uri);
+            run.AdminIdentity = own.ForTls;
+        }
+
         var sessions = await sessionKeys();
         using var key = own.ForSigning();
         var opened = sessions.ConvertAll(each => (each.Box, Piece: Open(each.Box, key, each.Session)));
