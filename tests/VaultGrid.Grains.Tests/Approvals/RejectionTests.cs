@@ -142,6 +142,28 @@ public sealed class RejectionTests(RejectionTests.Clusters clusters) : IClassFix
             Assert.Contains(request.Hash, (await Site.AskAsync(holder, new RejectedCall())).Value);
     }
 
+    [Fact]
+    public async Task Inbox_leaves_out_what_no_approval_can_revive()
+    {
+        var first = Site.Admins.KeyPolicy() with { KeyId = KeyId.Parse("changing") };
+        var next = first with { Number = 2, Predecessor = first.Hash() };
+        var key = (await Site.DoAsync(Site.Admins.CreateKey(first), first.ToUtf8())).Key!.Value;
+        var ended = await FileAsync(Site.Admins.Sign(key, first));
+        var beaten = await FileAsync(Site.Admins.ChangePolicy(key, first, next), next.ToUtf8());
+        await Site.DoAsync(Site.Admins.ChangePolicy(key, first, next), next.ToUtf8());
+        var waiting = await FileAsync(Site.Admins.Sign(key, next), null, 0);
+        RequestId[] all = [ended.Request.Id, beaten.Request.Id, waiting.Request.Id];
+
+        foreach (var who in (string[])[RequestQuery.Anybody, "vaultgrid://admin/2"])
+        {
+            var inbox = await Site.Grid.ListRequestsAsync(new() { Awaits = who }, Cancellation);
+            Assert.Equal([waiting.Request.Id], inbox.Value.Items.Select(one => one.RequestId).Intersect(all));
+        }
+
+        var status = (await Site.Grid.GetRequestAsync(waiting.Request.Id, Cancellation)).Value;
+        Assert.Equal([Site.Admins.Admins[0].Parsed.Key.Hash], status.ApproverKeys!);
+    }
+
     private async Task<RequestDocument> FileAsync(Request request, byte[]? document = null, params int[] approvers)
     {
         var written = RequestDocument.Of(request);

@@ -58,6 +58,23 @@ step('a list that nears its end needs somebody, and the page says what to do', a
   });
 });
 
+step('a freeze, a limit nearly used and a failing webhook need somebody', async () => {
+  const [key] = (await rest('/v1/key-safety?name=treasury')).items;
+  const freezes = [{ by: 'vaultgrid://admin/1', reason: 'a leak' }];
+  const total = { total: '3', unit: 'ETH', period: '1d', available: '0.1', percent: 96, nearlyUsed: true, frees: [] };
+  const answers = {
+    'GET /v1/key-safety?cached=true&limit=500': { items: [{ ...key, freezes }] },
+    'GET /v1/key-limits': { items: [{ keyId: 'treasury', totals: [total] }] },
+    'GET /v1/webhooks': { items: [{ name: 'ledger', state: 'active', problem: 'the receiver answered 500' }] },
+  };
+  await answering(answers, async () => {
+    await open('');
+    await sees('treasury is frozen');
+    await sees('nears its limit of 3 ETH in 1d');
+    await sees('vaultgrid webhook test ledger');
+  });
+});
+
 step('a key without a backup needs somebody, and its pages say what it can lose', async () => {
   const [{ holdersSummary }] = (await rest('/v1/key-safety?name=treasury')).items;
   await open('');

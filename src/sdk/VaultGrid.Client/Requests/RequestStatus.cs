@@ -45,7 +45,7 @@ public sealed record RequestStatus
     /// <summary>The identities that the approvals' certificates claim.</summary>
     public IReadOnlyList<string> Approvers { get; init; } = [];
 
-    /// <summary>The hashes of the keys that approved, which tell passkeys from own keys. Only while it is open, and in no listing.</summary>
+    /// <summary>The hashes of the keys that approved, which tell passkeys from own keys. Only while open; in no listing.</summary>
     public IReadOnlyList<Hash256>? ApproverKeys { get; init; }
 
     /// <summary>True where the grid executes it once it has its approvals.</summary>

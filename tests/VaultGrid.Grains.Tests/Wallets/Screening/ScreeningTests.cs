@@ -105,6 +105,8 @@ public sealed partial class ScreeningTests(ScreeningSite screening) : IClassFixt
         var waiting = await Wait.ForAsync("the call waits", async () =>
             (await account.ScreeningsAsync(ScreeningStates.Waiting)).SingleOrDefault()
         );
+        var inbox = await Site.Grid.Client.ListRequestsAsync(new() { Awaits = RequestQuery.Anybody }, Cancellation);
+        Assert.DoesNotContain(inbox.Value.Items, request => request.RequestId == waiting.RequestId);
         await using var source = NpgsqlDataSource.Create(Site.Database);
         var store = new ScreeningStore(new PostgresTables(source, prepares: false), new GridStateSerializer(GrainAssemblies.All));
         var stored = (await store.FindAsync([waiting.Id], Cancellation)).Single();
