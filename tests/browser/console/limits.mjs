@@ -100,8 +100,10 @@ step('what screening holds is shown with its reason as text, and with the ways o
     deposit: { id: 'f00d', reference: 'mallory' },
     verdicts: [{ by: 'client/screen', clears: false, reason: MARKUP }],
   };
-  await answering({ [`GET /v1/clusters/1/screenings/${key}?state=refused&limit=25`]: { items: [refused] } }, async () => {
-    await open('wallet/treasury/refused');
+  const listing = limit => [`GET /v1/clusters/1/screenings/${key}?state=refused&limit=${limit}`, { items: [refused] }];
+  await answering(Object.fromEntries([25, 500].map(listing)), async () => {
+    await open('');
+    await follow('1 deposit held in');
     await sees(MARKUP);
     await sees('vaultgrid wallet screening release treasury f00d');
     assert.equal(await main.locator('img, b').count(), 0);
