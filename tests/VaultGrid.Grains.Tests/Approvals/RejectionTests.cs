@@ -152,6 +152,8 @@ public sealed class RejectionTests(RejectionTests.Clusters clusters) : IClassFix
         var beaten = await FileAsync(Site.Admins.ChangePolicy(key, first, next), next.ToUtf8());
         await Site.DoAsync(Site.Admins.ChangePolicy(key, first, next), next.ToUtf8());
         var waiting = await FileAsync(Site.Admins.Sign(key, next), null, 0);
+        var routine = next.Following(next, keepsRequests: true).Value;
+        await Site.DoAsync(Site.Admins.ChangePolicy(key, next, routine), routine.ToUtf8());
         RequestId[] all = [ended.Request.Id, beaten.Request.Id, waiting.Request.Id];
 
         foreach (var who in (string[])[RequestQuery.Anybody, "vaultgrid://admin/2"])

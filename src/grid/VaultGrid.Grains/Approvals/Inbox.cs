@@ -61,7 +61,7 @@ internal sealed class Inbox(
         // Looking for its policy first brings one that another site has put in force.
         _ = await policies.FindAsync(grains, request, cancellationToken);
         var inForce = await policies.InForceAsync(grains, key, request.Clusters?.All ?? [request.Cluster], cancellationToken);
-        return inForce is not null && inForce.Hash() != request.Policy;
+        return inForce is not null && !inForce.Governs(request);
     }
 
     // The policy that the request names; null where the administrator has no say. Nobody approves a call, an item or a replacement.

@@ -31,7 +31,8 @@ internal static class RequestNotices
             return news;
 
         var (request, document) = (asked.Request, filed.Document ?? default);
-        var policy = (await ReadingContext.AskAsync(grid, request, cancellationToken)).PolicyOf(request);
+        var context = await ReadingContext.AskAsync(grid, request, cancellationToken);
+        var policy = context.JudgeOf(request);
         var progress = policy is null
             ? null
             : RequestBrief.ProgressOf(request, document.Span, policy, filed with { Approvers = status.Approvers });
@@ -39,7 +40,7 @@ internal static class RequestNotices
             progress = progress with { Waiting = [], Missing = 0 };
         var notice = new RequestNotice
         {
-            UnverifiedSummary = Seen(RequestHeadline.Of(request, document.Span, policy)),
+            UnverifiedSummary = Seen(RequestHeadline.Of(request, document.Span, context.PolicyOf(request))),
             Purpose = Seen(request.Purpose),
             Expires = request.Expires,
             Approved = progress?.Approved.Select(AdminOf).ToList(),

@@ -85,7 +85,7 @@ internal static class Inbox
             json["headline"] = headline;
             json["approvers"] = new JsonArray([.. status.Approvers.Select(approver => (JsonNode)approver)]);
             report.Field("  asks", headline);
-            if (WorthOf(request, file.Document, policy) is { } worth)
+            if (WorthOf(request, file.Document, context.PolicyOf(request)) is { } worth)
             {
                 json["worth"] = worth;
                 report.Field("  worth", worth);

@@ -111,9 +111,9 @@ public sealed record RequestBrief(
         ArgumentNullException.ThrowIfNull(policy);
 
         // An older grid tells no keys. Its approvers are taken to have used their own.
-        var approvers = status.ApproverKeys is { } keys
-            ? status.Approvers.SelectMany(_ => keys, (identity, key) => new PolicyAdmin(identity, key))
-            : policy.Admins.IntersectBy(status.Approvers, admin => admin.Identity);
+        var approvers = policy.Admins.IntersectBy(status.Approvers, admin => admin.Identity);
+        if (status.ApproverKeys is { } keys)
+            approvers = approvers.SelectMany(_ => keys, (admin, key) => new PolicyAdmin(admin.Identity, key));
         var progress = ApprovalProgress.Count(request, document, policy, approvers, status.Changed);
         if (progress.Missing == 0 && status is { State: "open", Refusal: { } last } && last.Code == RefusalCode.PolicyRules.Name())
             progress = progress with { Hindrance = last.Detail };
