@@ -72,7 +72,7 @@ public sealed class GuardedGridTests(GuardedGridTests.Customers customers) : ICl
         }
 
         Assert.Equal(
-            "Approve Reject GetRequest ListKeys GetKey GetClusterRecords GetNodeState FreezeKey GetFreezes List Get GetEvidence ListScreenings AddVerdict",
+            "Approve Reject GetRequest ListKeys GetKey AttestNode GetClusterRecords GetNodeState VerifyBackup FreezeKey GetFreezes List Get GetEvidence GetSessionKey ListScreenings AddVerdict",
             await OpenAsync("admin/1", RefusalCode.CallerRefused)
         );
         Assert.Equal("", await OpenAsync("admin/9", RefusalCode.CallerRefused, RefusalCode.RequestUnknown));

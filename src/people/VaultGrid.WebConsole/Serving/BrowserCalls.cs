@@ -11,7 +11,5 @@ internal static class BrowserCalls
 
     // A link to a request, in a chat or a mail: no page does anything before its user does.
     private static bool IsLinkToConsole(HttpRequest request) =>
-        HttpMethods.IsGet(request.Method)
-        && ConsoleSite.IsPage(request.Path.Value)
-        && request.Headers["Sec-Fetch-Dest"] == "document";
+        HttpMethods.IsGet(request.Method) && ConsoleSite.IsPage(request.Path.Value) && request.Headers["Sec-Fetch-Dest"] == "document";
 }

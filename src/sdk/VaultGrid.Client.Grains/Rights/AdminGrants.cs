@@ -4,8 +4,8 @@ using VaultGrid.Model.Certificates;
 namespace VaultGrid.Client.Grains;
 
 /// <summary>
-/// The rights that come with administering a key: to see it, and to have its quorum asked for its next policy. They count only in
-/// operations that are open to administrators.
+/// The rights that come with administering a key: to see it, to test its backup, and to have its quorum asked for its next policy. They
+/// count only in operations that are open to administrators.
 /// </summary>
 internal sealed class AdminGrants(IGrainFactory grains, GrainVaultGrid grid, CertificateIdentity admin, CancellationToken cancellation)
 {
@@ -15,6 +15,10 @@ internal sealed class AdminGrants(IGrainFactory grains, GrainVaultGrid grid, Cer
         var rights = needs is Requirement.OnRequest ? Right.File | Right.Execute : Right.See;
         if (!(await KeysAsync(needs).ConfigureAwait(false)).Is(out var keys, out var refusal))
             return refusal.Code.IsRetriable() ? refusal : limits.Only(rights, []);
+
+        // A backup's test, and the attestation before it, are asked of a node and name no key.
+        if (needs is Requirement.OnScope(var asked, RightsScope.OfCluster holder))
+            return limits.Only(asked, keys.Exists(key => key.Clusters.Contains(holder.Cluster)) ? [holder] : []);
         return limits.Only(rights, keys.SelectMany(key => key.Clusters, (key, cluster) => new RightsScope.OfKey(cluster, key.Name)));
     }
 
@@ -28,6 +32,7 @@ internal sealed class AdminGrants(IGrainFactory grains, GrainVaultGrid grid, Cer
                 ? await OneAsync(change.Key, change.Cluster).ConfigureAwait(false)
                 : new List<PlacedKey>(),
             Requirement.OnScope(_, RightsScope.OfKey key) => await AllAsync([key.Cluster]).ConfigureAwait(false),
+            Requirement.OnScope(_, RightsScope.OfCluster(var cluster)) => await AllAsync([cluster]).ConfigureAwait(false),
             Requirement.SeeInto(var cluster) => await AllAsync([cluster]).ConfigureAwait(false),
             Requirement.SeeNodes(var cluster) => await AllAsync([cluster]).ConfigureAwait(false),
             _ => (await grid.GetGridAsync(cancellation).ConfigureAwait(false)).Is(out var whole, out var refusal)

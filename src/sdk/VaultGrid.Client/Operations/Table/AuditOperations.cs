@@ -48,5 +48,6 @@ internal static class AuditOperations
         Route = Get("/clusters/{cluster}/nodes/{node}/attestation", Ids.Node.And(Queries.Nonce)),
         Needs = call => On(Right.See, call.Node.Cluster),
         Call = (grid, call, cancel) => grid.AttestNodeAsync(call.Node, call.Nonce, cancel),
+        IsOpenToAdmins = true,
     };
 }

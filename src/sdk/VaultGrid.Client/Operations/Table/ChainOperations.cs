@@ -65,5 +65,6 @@ internal static class ChainOperations
         Route = Get("/clusters/{cluster}/nodes/{node}/session-key", Ids.Node),
         Needs = node => new SeeInto(node.Cluster).Or(On(Right.Execute, RightsScope.Domains)),
         Call = (grid, node, cancel) => grid.Trusts.GetSessionKeyAsync(node, cancel),
+        IsOpenToAdmins = true,
     };
 }

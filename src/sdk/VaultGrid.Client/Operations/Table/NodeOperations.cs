@@ -57,5 +57,6 @@ internal static class NodeOperations
         Route = IdempotentPost("/clusters/{cluster}/nodes/{node}/backup-test", Ids.Node.And(Body<BackupTest>())),
         Needs = call => On(Right.Operate, call.Node.Cluster),
         Call = (grid, call, cancel) => grid.VerifyBackupAsync(call.Node, call.Body, cancel),
+        IsOpenToAdmins = true,
     };
 }
