@@ -1,3 +1,6 @@
+using VaultGrid.Crypto;
+using VaultGrid.Enclave.Contracts;
+
 namespace VaultGrid.Cli.Tests.Lying;
 
 /// <summary>The grid's word alone brings no later policy into a restore.</summary>
@@ -22,5 +25,24 @@ public sealed class CarriedPolicyTests(LyingGrid grid) : LyingGridTest(grid)
         var shown = pinned["summary"]!.ToJsonString();
         Assert.Contains($"only the device key {witness}", shown, StringComparison.Ordinal);
         Assert.Contains("a later policy may exist", shown, StringComparison.Ordinal);
+
+        await RecoveryKeepsAPolicyThatTheGridWithholdsAsync();
+    }
+
+    private async Task RecoveryKeepsAPolicyThatTheGridWithholdsAsync()
+    {
+        const string FromRecovery = "vaultgrid key restore recovery/*.backup --purpose lost";
+        await User.RunAsync("cp -r safe recovery");
+        await User.EnactAsync("vaultgrid key policy carried --refresh 20d --keep-requests");
+        Relay.Change("GET /shared-keys/*/evidence", told =>
+        {
+            var evidence = Wire.Read(Forgery.Bytes(told["evidence"]), KeyEvidence.Read) with { Changes = [] };
+            told["evidence"] = Hex.Encode(Wire.Write(writer => KeyEvidence.Write(writer, evidence)).Span);
+        });
+
+        await User.FailAsync("vaultgrid key backup update recovery", "disagree about the policy");
+        await User.FailAsync($"{Restore} --out old.json", "your pins know policy 3");
+        Assert.Equal("3", (string?)(await User.JsonAsync($"{FromRecovery} --out newest.json"))["document"]!["number"]);
+        await User.FailAsync($"truncate -s -1 recovery/*.policies; {FromRecovery} --out damaged.json", "is damaged");
     }
 }
