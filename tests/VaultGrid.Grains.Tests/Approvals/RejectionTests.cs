@@ -166,6 +166,27 @@ public sealed class RejectionTests(RejectionTests.Clusters clusters) : IClassFix
         Assert.Equal([Site.Admins.Admins[0].Parsed.Key.Hash], status.ApproverKeys!);
     }
 
+    [Fact]
+    public async Task Kept_requests_keep_their_rejections_and_lose_the_approvals_of_those_who_left()
+    {
+        var (key, policy) = await Site.MakeSharedAsync("kept", [.. Site.Enclaves.Take(3).Select(enclave => enclave.Node)]);
+        var rejected = await FileAsync(Site.SignShared(key, policy));
+        var approved = await FileAsync(Site.SignShared(key, policy), null, 0, 2);
+        var next = (policy with { Admins = policy.Admins[..2] }).Following(policy, keepsRequests: true).Value;
+        await Site.DoAsync(Site.Admins.ChangePolicy(((SignRequest)approved.Request).Key, policy, next), next.ToUtf8());
+
+        Assert.Equal(2, (await Site.Grid.ApproveAsync(approved.Request.Id, Site.Approve(approved, 1), Cancellation)).Value.Approvals);
+        Assert.Equal("done", (await Site.Grid.ExecuteAsync(approved.Request.Id, Cancellation)).Value.State);
+
+        var away = Site.Enclave("1/2");
+        await away.KillAsync();
+        await Site.RejectAsync(rejected.Request.Id, 0);
+        await away.StartAsync();
+        await Site.RestartSiloAsync();
+        await Site.Grid.SynchroniseAsync(VaultSite.Cluster, Cancellation);
+        Assert.Contains(rejected.Hash, (await Site.AskAsync(away.Node, new RejectedCall())).Value);
+    }
+
     private async Task<RequestDocument> FileAsync(Request request, byte[]? document = null, params int[] approvers)
     {
         var written = RequestDocument.Of(request);
