@@ -189,7 +189,7 @@ public sealed class PolicyHistoryTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Changes_that_phones_approved_are_followed_over_gaps_and_a_removed_phone_approves_nothing()
+    public async Task Phones_count_over_gaps_until_they_are_removed_or_their_person_is_revoked()
     {
         TestPhone[] phones = [new(_grid.Grid.Admins[0]), new(_grid.Grid.Admins[1])];
         var first = _policy.Hash();
@@ -207,6 +207,10 @@ public sealed class PolicyHistoryTests : IAsyncLifetime
         Assert.Equal(_policy.Hash(), key.Policies.CurrentHash);
         Assert.True(PolicyLine.LeadsOn(key.Evidence, first, new()));
         await Joiner.RefusesAsync(RefusalCode.ApprovalInvalid, ByPhone(_grid.Grid.Sign(_key, _policy), null));
+
+        var (people, now) = (_grid.Grid, _grid.Time.GetUtcNow());
+        await Joiner.AskAsync(new AddAuthoritiesCall(people.Bundle(people.AdminCa.List(2, now, (people.Admins[0].Serial, now)))));
+        await Joiner.RefusesAsync(RefusalCode.CertificateRevoked, ByPhone(people.Sign(_key, _policy), null));
 
         PerformCall ByPhone(Request request, byte[]? document)
         {

@@ -77,31 +77,26 @@ public sealed class PasskeyPaymentTests(WalletSite site) : WalletTests(site)
     }
 
     [Fact]
-    public async Task Phones_approve_a_payment_that_waited_through_their_enrolment_until_their_person_is_revoked()
+    public async Task Phones_approve_a_payment_that_waited_through_their_enrolment()
     {
         var (grid, people) = (Site.Site.Grid, Site.Site.Admins);
-        var leaver = people.Leaf(people.AdminCa, CertificateIdentity.Admin(9));
-        TestPhone[] phones = [new(people.Admins[0]), new(leaver)];
+        TestPhone[] phones = [new(people.Admins[0]), new(people.Admins[1])];
         var policy = Site.Policy("phoned");
-        policy = policy with { Admins = policy.Admins.Add(PolicyAdmin.Of(leaver.Parsed)) };
         var key = await Site.MakeKeyAsync(policy);
         var account = await Site.OpenAsync(opening => opening with { KeyId = policy.KeyId });
         var waiting = await account.SendAsync("waiting");
-        Assert.Equal(RefusalCode.ApprovalInvalid, await TouchAsync(phones[0], waiting));
+        Assert.Equal(RefusalCode.ApprovalInvalid, await TouchAsync(phones[0]));
 
         var next = policy.WithOwnPasskeys(phones.Select(phone => phone.Passkey)).Following(policy, keepsRequests: true).Value;
         var change = Site.Site.Approved(people.ChangePolicy(key, policy, next), next.ToUtf8());
         Assert.Null((await grid.ExecuteApprovedAsync(change.Submission, change.Approvals, Cancellation)).Refusal);
         foreach (var phone in phones)
-            Assert.Null(await TouchAsync(phone, waiting));
+            Assert.Null(await TouchAsync(phone));
         await account.UntilAsync("waiting", Final);
 
-        await Site.Site.RevokeAsync(leaver);
-        Assert.Equal(RefusalCode.CertificateRevoked, await TouchAsync(phones[1], await account.SendAsync("later")));
-
-        async Task<RefusalCode?> TouchAsync(TestPhone phone, PaymentStatus payment)
+        async Task<RefusalCode?> TouchAsync(TestPhone phone)
         {
-            var status = (await grid.GetRequestAsync(payment.RequestId!.Value, Cancellation)).Value;
+            var status = (await grid.GetRequestAsync(waiting.RequestId!.Value, Cancellation)).Value;
             var (certificate, assertion) = phone.Approve(RequestDocument.Parse(status.Request!.Value.Span).Value);
             return (await grid.ApproveAsync(status.RequestId, new(certificate, assertion), Cancellation)).Refusal?.Code;
         }

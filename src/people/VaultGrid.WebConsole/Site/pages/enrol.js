@@ -4,12 +4,12 @@ import { lastPasskey, makePasskey } from '../phones/passkey.js';
 import { action } from '../ui/controls.js';
 import { fill, focusPage, h } from '../ui/dom.js';
 import { aside, card, facts, heading, linkButton, notice, row, stack } from '../ui/layout.js';
-import { code, said } from '../ui/text.js';
+import { said } from '../ui/text.js';
 
 const waiting = filed => [
   notice('good', 'The request is in the administrators’ inboxes.'),
   h('p', {}, 'Tell them this code, in person or by voice. Their request must show the same.'),
-  h('p', { class: 'notice' }, code(filed.code)),
+  h('p', {}, h('strong', {}, filed.code)),
   aside('Once the quorum has approved, this phone can sign in.'),
   row(linkButton('', 'Go to sign-in', 'primary')),
 ];

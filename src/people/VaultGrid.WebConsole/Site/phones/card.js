@@ -22,7 +22,12 @@ function invite(key) {
   openDialog('Enrol a phone', form('Make a link', makeLink, field('Address of the host for phones', address, hint)));
 }
 
-const described = phone => [h('p', {}, h('strong', {}, said(phone.name))), aside(said(phone.origin)), code(phone.code)];
+const breakable = origin => origin.split(/(?=[.:]\w)/).map(part => [h('wbr'), part]);
+const described = ({ name, origin, code: digits }) => [
+  h('p', {}, h('strong', {}, said(name))),
+  aside(breakable(origin)),
+  code(digits),
+];
 
 function remove(key, phone) {
   const ending = notice('warn', 'Once the quorum approves, the key’s open requests end: this phone may have approved them.');
