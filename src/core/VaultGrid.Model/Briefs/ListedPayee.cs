@@ -32,10 +32,14 @@ public sealed record ListedPayee(string Address, string? Name, IReadOnlyList<str
             .Where(named => RuleNames.MatchKeyOf(named.Address) == key)
             .Select(named => named.List)
             .ToList();
+        return In(lists, address, rules);
+    }
 
-        // A list that rules use is no name: it may be the one that blocks the address.
-        var name = lists.Contains(Book) ? lists.Find(list => list != Book && !IsNamedByRule(rules, list)) : null;
-        return new ListedPayee(address, name, [.. lists.Where(list => list != name)]);
+    /// <summary>Each address of the rules' lists, once.</summary>
+    public static IEnumerable<ListedPayee> AllOf(PolicyRules rules)
+    {
+        ArgumentNullException.ThrowIfNull(rules);
+        return rules.Addresses.GroupBy(named => named.Address, named => named.List, (address, lists) => In([.. lists], address, rules));
     }
 
     /// <summary>True where a rule names a list.</summary>
@@ -43,6 +47,13 @@ public sealed record ListedPayee(string Address, string? Name, IReadOnlyList<str
 
     /// <summary>Such as <c>supplier (0x8617…070D)</c>, with the whole address.</summary>
     public override string ToString() => Name is null ? Address : $"{Name} ({Address})";
+
+    private static ListedPayee In(List<string> lists, string address, PolicyRules? rules)
+    {
+        // A list that rules use is no name: it may be the one that blocks the address.
+        var name = lists.Contains(Book) ? lists.Find(list => list != Book && !IsNamedByRule(rules, list)) : null;
+        return new ListedPayee(address, name, [.. lists.Where(list => list != name)]);
+    }
 
     private static bool IsSignersOwn(Effect payment) =>
         payment is { Via.IsEmpty: true, Source: null, Asset: { } asset, Beneficiary: not RuleNames.Self }

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using VaultGrid.Client;
+using VaultGrid.Model.Rules;
 using VaultGrid.WebConsole;
 
 namespace VaultGrid.Cli.Approvers;
@@ -23,12 +24,24 @@ internal static class KeyRoutes
     private static async Task<JsonNode> ReadAsync(ApproverCall call)
     {
         var key = await AdministeredKeys.OfRouteAsync(call);
+        var rules = key.Policy.Rules;
+        var clients = key.Policy.Permissions.Where(grant => !key.Policy.OnlyScreens(grant));
         return new JsonObject
         {
             ["key"] = key.Key.ToString(),
+            ["name"] = key.Policy.KeyId.ToString(),
+            ["clients"] = new JsonArray([.. clients.Select(grant => (JsonNode)grant.Identity.Split('/')[^1])]),
+            ["payees"] = rules is null ? null : new JsonArray([.. ListedPayee.AllOf(rules).Select(Json)]),
+            ["prices"] = new JsonArray([.. (rules?.Prices ?? []).Select(Json)]),
             ["policy"] = JsonNode.Parse(key.Policy.ToUtf8()),
             ["phones"] = PhoneRoutes.Json(key.Policy),
             ["summary"] = JsonSerializer.SerializeToNode([.. PolicySummary.Of(key.Policy)], ReadingJson.Pages.SummaryLineArray),
         };
     }
+
+    private static JsonObject Json(ListedPayee payee) =>
+        new() { ["address"] = payee.Address, ["name"] = payee.Name, ["lists"] = new JsonArray([.. payee.Lists.Select(list => (JsonNode)list)]) };
+
+    private static JsonObject Json(PolicyPrice price) =>
+        new() { ["symbol"] = price.Symbol, ["worth"] = price.Worth.ToString(), ["currency"] = price.Worth.Symbol, ["day"] = $"{price.Day:O}" };
 }

@@ -3,19 +3,20 @@ import { get, post } from '../api.js';
 import { hearsay } from '../requests/hearsay.js';
 import { button, field, form, openDialog } from '../ui/controls.js';
 import { h } from '../ui/dom.js';
-import { aside, notice, spread } from '../ui/layout.js';
+import { aside, facts, notice, spread } from '../ui/layout.js';
 import { quoted, said, sentence, who } from '../ui/text.js';
 import { keyPath, propose, reasonField } from './forms.js';
 
-export const askFreezes = key => get(`${keyPath(key)}/freezes`);
+export const askFreezes = async key => (await get(`${keyPath(key)}/freezes`)).items;
 
 export const frozen = ({ client }) => (client ? ['Frozen for client ', said(client)] : 'Frozen');
 export const whyFrozen = ({ by, reason }) => hearsay('By ', said(who(by)), ': ', quoted(reason));
 
-const showReceipts = ({ stopsSigning, summary }) =>
+const showReceipts = ({ stopsSigning, summary, confirmed, unconfirmed }) =>
   openDialog(
     stopsSigning ? 'The freeze holds' : 'The freeze does not hold yet',
     notice(stopsSigning ? 'good' : 'bad', sentence(summary)),
+    facts({ 'Receipts of': confirmed, 'No receipt of': unconfirmed }),
     aside('The holders’ receipts were verified against your pins.', !stopsSigning && ' Freeze again, and call the operator.'),
   );
 

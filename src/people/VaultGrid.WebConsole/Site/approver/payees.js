@@ -13,6 +13,11 @@ const NAME = {
   title: 'A lower-case letter, then up to 23 lower-case letters, digits and hyphens',
 };
 
+function listField({ payees }) {
+  const lists = [...new Set(['book', ...payees.flatMap(payee => payee.lists)])];
+  return lists.length > 1 && field('List', h('select', { name: 'list' }, lists.map(list => h('option', {}, list))));
+}
+
 const addPayee = key =>
   propose(
     'Add a payee',
@@ -20,7 +25,7 @@ const addPayee = key =>
     {},
     field('Address', input('address', { required: true, autofocus: true }), 'Get it from the payee, never from a list of payments.'),
     field('Name', input('name', NAME), 'Optional. Orders and approvers call the payee by it.'),
-    key.lists.length > 1 && field('List', h('select', { name: 'list' }, key.lists.map(list => h('option', {}, list)))),
+    listField(key),
   );
 
 const removePayee = (key, payee) =>
@@ -30,14 +35,14 @@ const setPrice = (key, { symbol, currency }) =>
   propose(
     `A new price of ${symbol}`,
     `${keyPath(key)}/price`,
-    { symbol },
+    { symbol, currency },
     field(`Price in ${currency}`, amountInput('price', { required: true, autofocus: true })),
   );
 
 export function payeeCard(key) {
   const columns = {
     Payee: payee => [payee.name && h('p', {}, h('strong', {}, said(payee.name))), address(payee.address)],
-    Lists: payee => said(payee.lists),
+    Lists: payee => said(payee.lists.join(', ')),
     Action: right(payee => button('Remove', () => removePayee(key, payee))),
   };
   const top = spread(h('h2', {}, 'Payees'), button('Add a payee', () => addPayee(key)));
@@ -46,7 +51,8 @@ export function payeeCard(key) {
 
 export function priceCard(key) {
   const columns = {
-    Price: price => said(price.text),
+    Price: price => said(`1 ${price.symbol} = ${price.worth}`),
+    Day: price => price.day,
     Action: right(price => button('Change', () => setPrice(key, price))),
   };
   return key.prices?.length > 0 && card('Prices', table('Prices', key.prices, columns));

@@ -32,7 +32,7 @@ async function one({ args: [named], caller, live }) {
   const deposits = live(askHeld, (held, refresh) => depositCard(key, held, caller, refresh), EVERY_MS);
   const refresh = () => freezes.then(region => region.refresh(), failure);
   return [
-    spread(heading(said(key.name), `Policy ${key.number}, verified against your pins.`), freezeButton(key, refresh)),
+    spread(heading(said(key.name), `Policy ${key.policy.number}, verified against your pins.`), freezeButton(key, refresh)),
     later(freezes),
     later(deposits),
     payeeCard(key),

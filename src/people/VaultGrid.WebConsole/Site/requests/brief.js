@@ -9,7 +9,7 @@ import { feeFact, isFeePart } from './fees.js';
 import { hearsay, legend, standing, wholly } from './hearsay.js';
 import { isEffect } from './readings.js';
 
-const DIFFERENCE_TONES = { added: 'good', removed: 'bad', changed: 'warn' };
+const DIFFERENCE_TONES = { added: 'good', removed: 'bad', changed: 'warn', loosened: 'bad' };
 
 // The label decides where the grid's word is looked for. Other values may be a requester's signed text, which is shown whole.
 function fact({ label, value }) {
