@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using VaultGrid.Client;
@@ -13,6 +14,29 @@ internal static class KeyRoutes
     {
         routes.Get("/console/api/keys", ListAsync);
         routes.Get("/console/api/keys/{key}", ReadAsync);
+        routes.Post("/console/api/keys/{key}/add-payee", call => ProposeAsync(call, WithPayee));
+        routes.Post("/console/api/keys/{key}/remove-payee", call => ProposeAsync(call, WithoutPayee));
+        routes.Post("/console/api/keys/{key}/price", call => ProposeAsync(call, WithPrice));
+    }
+
+    private static async Task<JsonNode> ProposeAsync(ApproverCall call, Func<ApproverCall, KeyPolicy, Outcome<KeyPolicy>> change)
+    {
+        var key = await AdministeredKeys.OfRouteAsync(call);
+        return await Proposals.ChangePolicyAsync(call.Run, key, change(call, key.Policy).OrEnd(), call.Reason());
+    }
+
+    private static Outcome<KeyPolicy> WithPayee(ApproverCall call, KeyPolicy inForce) =>
+        RoutineChanges.AddPayee(inForce, call.Text("address"), call.OptionalText("name"), call.OptionalText("list"));
+
+    private static Outcome<KeyPolicy> WithoutPayee(ApproverCall call, KeyPolicy inForce) =>
+        RoutineChanges.RemovePayee(inForce, call.Text("address"), list: null);
+
+    private static Outcome<KeyPolicy> WithPrice(ApproverCall call, KeyPolicy inForce)
+    {
+        var today = call.Run.Now.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
+        return PolicyPrice
+            .Understand($"{call.Text("symbol")} {call.Text("price")} {call.Text("currency")} {today}")
+            .Then(price => RoutineChanges.SetPrices(inForce, [price]));
     }
 
     private static async Task<JsonNode> ListAsync(ApproverCall call)
@@ -40,8 +64,19 @@ internal static class KeyRoutes
     }
 
     private static JsonObject Json(ListedPayee payee) =>
-        new() { ["address"] = payee.Address, ["name"] = payee.Name, ["lists"] = new JsonArray([.. payee.Lists.Select(list => (JsonNode)list)]) };
+        new()
+        {
+            ["address"] = payee.Address,
+            ["name"] = payee.Name,
+            ["lists"] = new JsonArray([.. payee.Lists.Select(list => (JsonNode)list)]),
+        };
 
     private static JsonObject Json(PolicyPrice price) =>
-        new() { ["symbol"] = price.Symbol, ["worth"] = price.Worth.ToString(), ["currency"] = price.Worth.Symbol, ["day"] = $"{price.Day:O}" };
+        new()
+        {
+            ["symbol"] = price.Symbol,
+            ["worth"] = price.Worth.ToString(),
+            ["currency"] = price.Worth.Symbol,
+            ["day"] = $"{price.Day:O}",
+        };
 }

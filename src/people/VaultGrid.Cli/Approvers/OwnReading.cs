@@ -46,7 +46,7 @@ internal static class OwnReading
         {
             var key = await AdministeredKeys.FindAsync(run, request.ExistingKey()!.Value);
             var context = view.Context with { InForce = [.. view.Context.InForce, key.Policy.ToUtf8()] };
-            return key.Policy.Hash() == request.Policy
+            return key.Policy.Governs(request)
                 ? view with
                 {
                     Context = context,
