@@ -82,6 +82,17 @@ public sealed class ApproverTests(LyingGrid grid, RunningApprover approver) : Ly
     }
 
     [Fact]
+    public async Task Freeze_that_the_relay_keeps_back_is_not_said_to_hold()
+    {
+        var key = (await Real.Client.GetKeyAsync(new ClusterId(1), KeyId.Parse("treasury"), Cancel)).Value.Key;
+        Relay.Answer("POST /clusters/1/freezes/*", RelayAnswer.Of(new JsonObject { ["items"] = new JsonArray() }));
+
+        var receipts = await approver.CallAsync($"keys/{key}/freeze", new JsonObject { ["reason"] = "a leak" });
+
+        Assert.False((bool?)receipts["stopsSigning"]);
+    }
+
+    [Fact]
     public async Task Whoever_has_an_approver_has_one_approval()
     {
         var request = await Real.FileInvoiceAsync();

@@ -32,10 +32,10 @@ internal static class AdministeredKeys
     }
 
     /// <summary>The keys whose policies list a person. It is only the grid's word.</summary>
-    public static Task<List<(Hash256 Key, KeyId Name)>> ClaimedAsync(Invocation run, string identity) =>
+    public static Task<List<ClaimedKey>> ClaimedAsync(Invocation run, string identity) =>
         ClaimedAsync(run, policy => policy.Admins.Any(admin => admin.Identity == identity));
 
-    public static async Task<List<(Hash256 Key, KeyId Name)>> ClaimedAsync(Invocation run, Predicate<KeyPolicy> isWanted)
+    public static async Task<List<ClaimedKey>> ClaimedAsync(Invocation run, Predicate<KeyPolicy> isWanted)
     {
         var shared = await Listing.AllAsync(page => run.Grid.SharedKeys.ListAsync(page, run.Cancellation), new SharedKeyQuery());
         var inUse = shared.Refusal?.Code == RefusalCode.CallerRefused ? [] : shared.OrEnd().FindAll(key => key.State == "in-use");
@@ -44,8 +44,13 @@ internal static class AdministeredKeys
         [
             .. inUse
                 .Where(key => Lists(key.PolicyDocument))
-                .Select(key => (key.Key, key.KeyId))
-                .Union(others.Where(key => Lists(key.PolicyDocument)).Select(key => (key.Key, key.KeyId))),
+                .Select(key => new ClaimedKey(key.Key, key.KeyId) { Cluster = key.Clusters[0] })
+                .Concat(
+                    others
+                        .Where(key => Lists(key.PolicyDocument))
+                        .Select(key => new ClaimedKey(key.Key, key.KeyId) { Cluster = key.Cluster })
+                )
+                .DistinctBy(key => key.Key),
         ];
 
         bool Lists(ReadOnlyMemory<byte> document) => KeyPolicy.Parse(document.Span).Is(out var policy, out _) && isWanted(policy);
@@ -62,4 +67,10 @@ internal static class AdministeredKeys
         );
         return [.. listings.SelectMany(listed => listed.Is(out var keys, out _) ? keys : [])];
     }
+}
+
+/// <summary>A key as the grid lists it, with a cluster that holds it.</summary>
+internal sealed record ClaimedKey(Hash256 Key, KeyId Name)
+{
+    public required ClusterId Cluster { get; init; }
 }

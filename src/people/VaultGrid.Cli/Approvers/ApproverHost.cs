@@ -62,8 +62,10 @@ internal static class ApproverHost
         routes.Get("/console/api/caller", call => Task.FromResult<JsonNode>(call.Person.Identity.Uri));
         new RequestRoutes().Map(routes);
         new DepositRoutes().Map(routes);
+        KeyListing.Map(routes);
         KeyRoutes.Map(routes);
         PhoneRoutes.Map(routes);
+        FreezeRoutes.Map(routes);
         door.Map(routes);
         return app;
     }

@@ -12,7 +12,6 @@ internal static class KeyRoutes
 {
     public static void Map(ApproverRoutes routes)
     {
-        routes.Get("/console/api/keys", ListAsync);
         routes.Get("/console/api/keys/{key}", ReadAsync);
         routes.Post("/console/api/keys/{key}/add-payee", call => ProposeAsync(call, WithPayee));
         routes.Post("/console/api/keys/{key}/remove-payee", call => ProposeAsync(call, WithoutPayee));
@@ -37,12 +36,6 @@ internal static class KeyRoutes
         return PolicyPrice
             .Understand($"{call.Text("symbol")} {call.Text("price")} {call.Text("currency")} {today}")
             .Then(price => RoutineChanges.SetPrices(inForce, [price]));
-    }
-
-    private static async Task<JsonNode> ListAsync(ApproverCall call)
-    {
-        var keys = await AdministeredKeys.ClaimedAsync(call.Run, call.Person.Identity.Uri);
-        return new JsonArray([.. keys.Select(key => new JsonObject { ["key"] = key.Key.ToString(), ["name"] = key.Name.ToString() })]);
     }
 
     private static async Task<JsonNode> ReadAsync(ApproverCall call)

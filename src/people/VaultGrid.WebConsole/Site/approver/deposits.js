@@ -10,12 +10,12 @@ import { keyPath, reasonField } from './forms.js';
 
 export const askDeposits = (key, state) => all(`${keyPath(key)}/deposits`, { state });
 
-const releasers = deposit => deposit.hearsay.verdicts.filter(verdict => verdict.clears).map(verdict => verdict.by);
+const releasers = screening => screening.verdicts.filter(verdict => verdict.clears).map(verdict => verdict.by);
 
-export const awaits = (deposit, caller) => !releasers(deposit).includes(who(caller));
+export const awaits = (screening, caller) => !releasers(screening).includes(who(caller));
 
-export function whyHeld(deposit) {
-  const refusal = deposit.hearsay.verdicts.findLast(verdict => !verdict.clears);
+export function whyHeld(screening) {
+  const refusal = screening.verdicts.findLast(verdict => !verdict.clears);
   return hearsay(refusal ? ['Refused: ', quoted(refusal.reason)] : 'Waits for its screener');
 }
 
@@ -34,7 +34,7 @@ function confirmRelease(key, deposit, refresh) {
       To: address(deposit.to),
       Chain: said(deposit.chain),
       Customer: reference && hearsay(said(reference)),
-      Held: whyHeld(deposit),
+      Held: whyHeld(deposit.hearsay),
     }),
     legend(),
     form('Sign release', send, reasonField()),
@@ -46,8 +46,8 @@ export function depositCard(key, deposits, caller, refresh) {
   const columns = {
     Amount: deposit => [h('strong', {}, said(deposit.amount)), aside(said(deposit.chain))],
     From: deposit => said(deposit.senders),
-    Held: deposit => [whyHeld(deposit), released(releasers(deposit))],
-    Action: right(deposit => awaits(deposit, caller) && button('Release', () => confirmRelease(key, deposit, refresh))),
+    Held: deposit => [whyHeld(deposit.hearsay), released(releasers(deposit.hearsay))],
+    Action: right(deposit => awaits(deposit.hearsay, caller) && button('Release', () => confirmRelease(key, deposit, refresh))),
   };
   const rule = aside('A deposit is credited and swept once the key’s quorum has released it.');
   return deposits.length > 0 && card('Held deposits', table('Held deposits', deposits, columns), rule);

@@ -16,7 +16,11 @@ import { said } from '../ui/text.js';
 const EVERY_MS = 15_000;
 
 async function list() {
-  const columns = { Key: key => link(`keys/${key.key}`, said(key.name)), Hash: key => hash(key.key) };
+  const columns = {
+    Key: key => link(`keys/${key.key}`, said(key.name)),
+    Cluster: key => key.cluster,
+    Hash: key => hash(key.key),
+  };
   return [
     heading('Keys', 'Open a key to change its payees and prices, release a deposit, or freeze it.'),
     hearsayCard('Your keys', table('Your keys', await get('/console/api/keys'), columns, 'No key’s policy lists you.')),
