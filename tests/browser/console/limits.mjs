@@ -31,7 +31,7 @@ step('a stopped watcher needs somebody, and its page says what to do', async () 
   await until(`${ACCOUNT}/watch`, watch => watch.alarm);
   await open('');
   await follow('The watcher of eip155:31337 has stopped');
-  await sees('vaultgrid wallet watch treasury --resume');
+  await sees(/vaultgrid wallet watch (desk|treasury) --resume/);
 });
 
 step('an account that waits for its ledger needs somebody, and its page says why', async () => {

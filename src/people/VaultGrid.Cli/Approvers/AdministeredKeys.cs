@@ -22,11 +22,13 @@ internal static class AdministeredKeys
                 new Refusal(RefusalCode.ApprovalStranger, $"this key's policy doesn't list {person.Identity} with your public key")
             );
 
-    public static async Task<NamedKey> FindAsync(Invocation run, Hash256 hash)
+    /// <summary>A key by its hash. One that isn't shared is looked for in the cluster, or without that in all.</summary>
+    public static async Task<NamedKey> FindAsync(Invocation run, Hash256 hash, ClusterId? cluster = null)
     {
         if ((await run.Grid.SharedKeys.GetAsync(new KeyReference.Shared(hash), run.Cancellation)).Is(out var shared, out var refusal))
             return await NamedKey.VerifyAsync(run, shared, shared.Clusters[0]);
-        var listed = (await OfClustersAsync(run)).Find(one => one.Key == hash) ?? throw CommandEndedException.Refused(refusal);
+        var held = cluster is { } known ? await OfClusterAsync(run, known).OrEnd() : await OfClustersAsync(run);
+        var listed = held.Find(one => one.Key == hash) ?? throw CommandEndedException.Refused(refusal);
         var key = await NamedKey.FindAsync(run, listed.Cluster, listed.KeyId);
         return key.Key == hash ? key : throw CommandEndedException.Unverified($"the grid answered for another key than {hash}");
     }
@@ -56,15 +58,14 @@ internal static class AdministeredKeys
         bool Lists(ReadOnlyMemory<byte> document) => KeyPolicy.Parse(document.Span).Is(out var policy, out _) && isWanted(policy);
     }
 
+    private static Task<Outcome<List<KeyStatus>>> OfClusterAsync(Invocation run, ClusterId cluster) =>
+        Listing.AllAsync(page => run.Grid.ListKeysAsync(cluster, page, run.Cancellation), new PageQuery());
+
     // A cluster that is down must not hide the keys of the others.
     private static async Task<List<KeyStatus>> OfClustersAsync(Invocation run)
     {
         var grid = await run.Grid.GetGridAsync(run.Cancellation).OrEnd();
-        var listings = await Task.WhenAll(
-            grid.Clusters.Select(line =>
-                Listing.AllAsync(page => run.Grid.ListKeysAsync(line.Cluster, page, run.Cancellation), new PageQuery())
-            )
-        );
+        var listings = await Task.WhenAll(grid.Clusters.Select(line => OfClusterAsync(run, line.Cluster)));
         return [.. listings.SelectMany(listed => listed.Is(out var keys, out _) ? keys : [])];
     }
 }

@@ -44,7 +44,7 @@ internal static class OwnReading
             return view;
         try
         {
-            var key = await AdministeredKeys.FindAsync(run, request.ExistingKey()!.Value);
+            var key = await AdministeredKeys.FindAsync(run, request.ExistingKey()!.Value, request.Cluster);
             var context = view.Context with { InForce = [.. view.Context.InForce, key.Policy.ToUtf8()] };
             return key.Policy.Governs(request)
                 ? view with

@@ -1,5 +1,6 @@
 // Approve and Reject in the approver. Each sends the hash of the reading that it stands under, and the program signs no other.
 import { post } from '../api.js';
+import { differences } from '../requests/brief.js';
 import { hearsay } from '../requests/hearsay.js';
 import { headline } from '../requests/listing.js';
 import { consequence } from '../requests/reasons.js';
@@ -20,12 +21,13 @@ async function send({ status, reading, refresh }, verb, typed) {
 
 // The key is unlocked, so one stray click must not sign.
 function confirmApproval(request) {
-  const { pays, warnings } = request.reading;
+  const { pays, changes, warnings } = request.reading;
   openDialog(
     'Approve this request?',
     h('p', {}, h('strong', {}, headline(request))),
     pays?.name && h('p', {}, address(pays.address)),
     warnings.map(warning),
+    differences(changes),
     action('Sign approval', () => send(request, 'approve')),
   );
 }

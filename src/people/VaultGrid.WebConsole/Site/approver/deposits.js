@@ -16,7 +16,7 @@ export const awaits = (screening, caller) => !releasers(screening).includes(who(
 
 export function whyHeld(screening) {
   const refusal = screening.verdicts.findLast(verdict => !verdict.clears);
-  return hearsay(refusal ? ['Refused: ', quoted(refusal.reason)] : 'Waits for its screener');
+  return refusal ? ['Refused: ', quoted(refusal.reason)] : 'Waits for its screener';
 }
 
 function confirmRelease(key, deposit, refresh) {
@@ -34,9 +34,9 @@ function confirmRelease(key, deposit, refresh) {
       To: address(deposit.to),
       Chain: said(deposit.chain),
       Customer: reference && hearsay(said(reference)),
-      Held: whyHeld(deposit.hearsay),
+      Held: hearsay(whyHeld(deposit.hearsay)),
     }),
-    legend(),
+    legend('You sign the other facts. They were not compared with the chain.'),
     form('Sign release', send, reasonField()),
   );
 }
@@ -46,7 +46,7 @@ export function depositCard(key, deposits, caller, refresh) {
   const columns = {
     Amount: deposit => [h('strong', {}, said(deposit.amount)), aside(said(deposit.chain))],
     From: deposit => said(deposit.senders),
-    Held: deposit => [whyHeld(deposit.hearsay), released(releasers(deposit.hearsay))],
+    Held: deposit => [hearsay(whyHeld(deposit.hearsay)), released(releasers(deposit.hearsay))],
     Action: right(deposit => awaits(deposit.hearsay, caller) && button('Release', () => confirmRelease(key, deposit, refresh))),
   };
   const rule = aside('A deposit is credited and swept once the key’s quorum has released it.');

@@ -1,16 +1,16 @@
 // One administrator freezes a key, and its quorum lifts the freeze (FreezeRoutes.cs).
 import { get, post } from '../api.js';
-import { hearsay } from '../requests/hearsay.js';
+import { hearsayCard } from '../requests/hearsay.js';
 import { button, field, form, openDialog } from '../ui/controls.js';
 import { h } from '../ui/dom.js';
-import { aside, facts, notice, spread } from '../ui/layout.js';
+import { aside, facts, notice, row } from '../ui/layout.js';
 import { quoted, said, sentence, who } from '../ui/text.js';
 import { keyPath, propose, reasonField } from './forms.js';
 
 export const askFreezes = async key => (await get(`${keyPath(key)}/freezes`)).items;
 
 export const frozen = ({ client }) => (client ? ['Frozen for client ', said(client)] : 'Frozen');
-export const whyFrozen = ({ by, reason }) => hearsay('By ', said(who(by)), ': ', quoted(reason));
+export const whyFrozen = ({ by, reason }) => ['By ', said(who(by)), ': ', quoted(reason)];
 
 const showReceipts = ({ stopsSigning, summary, confirmed, unconfirmed }) =>
   openDialog(
@@ -39,5 +39,5 @@ export const freezeButton = (key, refresh) => button('Freeze', () => confirmFree
 
 export function freezeCard(key, freeze) {
   const lift = () => propose('Lift the freeze', `${keyPath(key)}/lift`, { client: freeze.client });
-  return h('section', { class: 'card' }, spread(h('h2', {}, frozen(freeze)), button('Lift', lift)), notice('bad', whyFrozen(freeze)));
+  return hearsayCard(frozen(freeze), notice('bad', whyFrozen(freeze)), row(button('Lift', lift)));
 }

@@ -1,7 +1,7 @@
 // A key's payees and prices, from its verified policy, and the forms that change them.
 import { button, field, input } from '../ui/controls.js';
 import { h } from '../ui/dom.js';
-import { card, spread } from '../ui/layout.js';
+import { aside, card, spread } from '../ui/layout.js';
 import { right, table } from '../ui/table.js';
 import { address, said } from '../ui/text.js';
 import { amountInput } from '../wallet/ordering.js';
@@ -41,8 +41,11 @@ const setPrice = (key, { symbol, currency }) =>
 
 export function payeeCard(key) {
   const columns = {
-    Payee: payee => [payee.name && h('p', {}, h('strong', {}, said(payee.name))), address(payee.address)],
-    Lists: payee => said(payee.lists.join(', ')),
+    Payee: payee => [
+      payee.name && h('p', {}, h('strong', {}, said(payee.name))),
+      address(payee.address),
+      aside('Listed in ', said(payee.lists.join(', '))),
+    ],
     Action: right(payee => button('Remove', () => removePayee(key, payee))),
   };
   const top = spread(h('h2', {}, 'Payees'), button('Add a payee', () => addPayee(key)));
@@ -51,8 +54,7 @@ export function payeeCard(key) {
 
 export function priceCard(key) {
   const columns = {
-    Price: price => said(`1 ${price.symbol} = ${price.worth}`),
-    Day: price => price.day,
+    Price: price => [said(`1 ${price.symbol} = ${price.worth}`), aside(`As of ${price.day}`)],
     Action: right(price => button('Change', () => setPrice(key, price))),
   };
   return key.prices?.length > 0 && card('Prices', table('Prices', key.prices, columns));

@@ -70,7 +70,7 @@ function difference(same) {
   return h('li', { class: DIFFERENCE_TONES[kind] }, h('strong', {}, capital(`${label} ${kind}`)), h('div', {}, values));
 }
 
-function differences(changes) {
+export function differences(changes) {
   const groups = Map.groupBy(changes, ({ kind, label }) => `${kind} ${label}`);
   return (
     changes.length > 0 &&
