@@ -17,6 +17,8 @@ public static class Loosenings
 
     private static IEnumerable<Difference> OfAccess(KeyPolicy before, KeyPolicy after)
     {
+        foreach (var mark in after.Lifts.Since(before.Lifts))
+            yield return Of("freeze", $"the freeze of {mark.Subject} is lifted");
         if (after.Quorum < before.Quorum)
             yield return Of("quorum", $"{after.Quorum} instead of {before.Quorum}");
         foreach (var admin in after.Admins.Except(before.Admins))

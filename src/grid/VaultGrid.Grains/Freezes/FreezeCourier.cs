@@ -49,11 +49,11 @@ internal sealed class FreezeCourier(
         return ([.. nodes], 0);
     }
 
-    /// <summary>Brings a freeze to holders, and answers those that store it.</summary>
-    public async Task<ImmutableArray<NodeId>> BringAsync(KeyFreeze freeze, ImmutableArray<NodeId> holders)
+    /// <summary>Brings a freeze to holders, and answers those that store it. A new one is waited for even where a witness hangs.</summary>
+    public async Task<ImmutableArray<NodeId>> BringAsync(KeyFreeze freeze, ImmutableArray<NodeId> holders, bool isNew = false)
     {
-        // A holder needs a round to its witnesses too.
-        var answers = await Task.WhenAll(holders.Select(node => AskAsync(node, new FreezeCall(freeze), 2 * options.Value.StatusTimeout)));
+        var patience = (2 * options.Value.StatusTimeout) + (isNew ? options.Value.EnclaveTimeout : TimeSpan.Zero);
+        var answers = await Task.WhenAll(holders.Select(node => AskAsync(node, new FreezeCall(freeze), patience)));
         return [.. holders.Where((_, place) => answers[place].Refusal is null)];
     }
 

@@ -34,7 +34,7 @@ internal sealed class FreezesGrain(
 
         // Stored first: from here on this grid asks no holder to sign, whichever of them are away.
         await ChangeAsync(state => state.With(given, cluster, policy, time.GetUtcNow()));
-        return new FreezeReports([.. await SpreadAsync(given.Key, cluster, heard: [])]);
+        return new FreezeReports([.. await SpreadAsync(given.Key, cluster, heard: [], isNew: true)]);
     }
 
     public async Task<Answer<FreezeReports>> SpreadAsync(Hash256? key, CancellationToken cancellationToken)
@@ -55,7 +55,7 @@ internal sealed class FreezesGrain(
         return new FreezeReports([.. reports]);
     }
 
-    private async Task<FreezeReport[]> SpreadAsync(Hash256 key, ClusterId cluster, IEnumerable<KeyFreeze> heard)
+    private async Task<FreezeReport[]> SpreadAsync(Hash256 key, ClusterId cluster, IEnumerable<KeyFreeze> heard, bool isNew = false)
     {
         // A key that is lost keeps its freezes, and a restore must hear of those that only a surviving node has.
         if (await PolicyAsync(key, cluster) is not { } policy)
@@ -75,7 +75,7 @@ internal sealed class FreezesGrain(
 
         async Task<FreezeReport> BringAsync(FreezeReport report)
         {
-            var storing = await courier.BringAsync(report.Freeze.Read(), holders);
+            var storing = await courier.BringAsync(report.Freeze.Read(), holders, isNew);
             return report with { Holders = storing, Lacking = holders.RemoveRange(storing) };
         }
     }

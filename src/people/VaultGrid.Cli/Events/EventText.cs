@@ -33,6 +33,8 @@ internal static class EventText
             { Reconciliation: { } books } => $"{books.Account} {books.Number}: {Wallets.ReconciliationText.StateOf(books)}",
             { Alarm: { } alarm } => $"{news.Account ?? alarm.Chain ?? alarm.Kind}: {alarm.Detail}",
             { Expiry: { } expiry } => expiry.Summary,
+            { Key: { } key } when news.Type is EventTypes.KeyFrozen or EventTypes.KeyUnfrozen =>
+                $"{key.Name}: {string.Join("; ", key.Freezes?.Select(Keys.KnownFreezes.Describe) ?? ["no freeze is left"])}",
             { Key: { } key } => $"{key.Name}: {key.HoldersSummary}; {key.BackupSummary}",
             _ => news.Account ?? "-",
         };

@@ -23,6 +23,7 @@ internal static class KeyCommands
             new GroupCommand("payee", "Change a key's payees; open requests stay open", new PayeeAddCommand(), new PayeeRemoveCommand()),
             new KeyPriceCommand(),
             new KeyFreezeCommand(),
+            new KeyUnfreezeCommand(),
             new KeyBackupCommand(
                 """
                 vaultgrid key backup 1/treasury --request backup.json --approval 1.approval --approval 2.approval --admin admin-1.pem --admin admin-2.pem --out treasury.backup

@@ -45,3 +45,10 @@ export async function reject(passkey, hash, reason) {
   const statement = concat(utf8('VaultGrid/v1/reject\0'), fromHex(hash), fromHex(await sha256(utf8(reason))));
   return { ...(await sign(passkey, statement)), reason };
 }
+
+/** The freeze of the whole key with this hash. */
+export async function freeze(passkey, key, round, reason) {
+  const hashes = [key, await sha256(utf8(`${round}`)), await sha256(utf8(reason))];
+  const statement = concat(utf8('VaultGrid/v1/freeze\0'), ...hashes.map(hash => fromHex(hash)));
+  return { ...(await sign(passkey, statement)), round, reason };
+}

@@ -1,5 +1,6 @@
 import { all, get, optional, post } from '../api.js';
 import { jsonOf } from '../bytes.js';
+import { freezesOf } from '../keys/freezes.js';
 import { askSafety, backupBadge, finding, spareBadge } from '../needs/keys.js';
 import { summary } from '../requests/brief.js';
 import { hash } from '../ui/copy.js';
@@ -82,6 +83,7 @@ async function one(place, name) {
   const check = unverified(place === 'shared' ? `hsm getpk ${key.keyId}` : `key show ${place}/${key.keyId}`);
   return [
     heading(said(key.keyId), kindOf(key)),
+    await freezesOf(key, safety),
     card(
       'Key',
       facts({

@@ -1,0 +1,46 @@
+using VaultGrid.Cli.Requests;
+using VaultGrid.Client;
+
+namespace VaultGrid.Cli.Keys;
+
+/// <summary>Writes the routine change of policy that lifts one freeze.</summary>
+internal sealed class KeyUnfreezeCommand()
+    : ExistingKeyVerb(
+        "unfreeze",
+        "Write the request to lift a freeze; open requests and backups stay good",
+        "vaultgrid key unfreeze funds --out lift.json",
+        only: null
+    )
+{
+    private readonly Option<string?> _client = Inputs.Optional(
+        "--client NAME",
+        "Lift this client's freeze (else the whole key's, or the only one)"
+    );
+    private readonly RequestOptions _request = new("lift a freeze");
+
+    protected override async Task<Report> RunAsync(Invocation run)
+    {
+        var located = await Key.LocateWithPolicyAsync(run, "freeze");
+        var key = KeyTerms.Of(await KeyFreezing.FindAsync(run, located));
+        var freezes = (await run.Grid.GetFreezesAsync(located.Cluster, key.Key, run.Cancellation).OrEnd()).Items;
+        var lifted = Choose(freezes, run.Get(_client), key.Policy.KeyId);
+
+        var changed = key.Policy with { Lifts = key.Policy.Lifts.Lifting(lifted.Client, lifted.Round) };
+        await OpenChanges.WarnOfRivalsAsync(run, key);
+        var report = await _request.WriteChangeAsync(run, located.Cluster, key, changed.Following(key.Policy, keepsRequests: true).OrEnd());
+        foreach (var freeze in freezes)
+            report.Field(freeze == lifted ? "is frozen" : "stays frozen", KnownFreezes.Describe(freeze));
+        return report;
+    }
+
+    private static FreezeStatus Choose(IReadOnlyList<FreezeStatus> freezes, string? client, KeyId name)
+    {
+        if (freezes is [])
+            throw CommandEndedException.Refused(new Refusal(RefusalCode.ResourceUnknown, $"'{name}' is not frozen"));
+        if (client is null && freezes is [var only])
+            return only;
+        var choices = freezes.Select(freeze => freeze.Client is { } frozen ? $"--client {frozen}" : "no --client");
+        return freezes.FirstOrDefault(freeze => freeze.Client == client)
+            ?? throw CommandEndedException.Usage($"'{name}' has no such freeze", $"give {string.Join(", or ", choices)}");
+    }
+}
