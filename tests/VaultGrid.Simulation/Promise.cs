@@ -14,6 +14,9 @@ internal enum Promise
 
     /// <summary>No node opens more than f shares of a version.</summary>
     SharesStayApart,
+
+    /// <summary>After all receipts nothing is signed until the lift, and waiting payments go on after it.</summary>
+    FreezeHolds,
     SamePublicKey,
     IdPaidOnce,
 

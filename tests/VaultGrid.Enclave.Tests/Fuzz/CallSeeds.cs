@@ -51,6 +51,8 @@ internal sealed class CallSeeds
         _ = await one.AskAsync(new DeriveAccountCall(key, Crypto.DerivationPath.Parse("m/44'/60'/0'/0/0").Value));
         _ = await one.AskAsync(new StateCall(new StateQuery(new byte[32]) { Key = key, Path = Crypto.DerivationPath.Master }));
         _ = await one.AskAsync(new ClusterHistoryCall());
+        _ = await two.AskAsync(new FreezeCall(grid.Admins[0].Freeze(key)));
+        _ = await two.AskAsync(new FreezesCall());
         _ = await one.AskAsync(new SessionKeyCall());
         _ = await one.AskAsync(new WrapKeyCall(KeyId.Parse("dealt")));
         _ = await one.TryAsync(new AddAuthoritiesCall(grid.Bundle()));

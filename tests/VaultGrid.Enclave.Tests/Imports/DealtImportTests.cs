@@ -27,6 +27,15 @@ public sealed class DealtImportTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Frozen_key_is_not_moved()
+    {
+        var import = _site.Ceremony(await RequestAsync("1/1", "3/1"));
+        await _site.Shared["1/1"].AskAsync(new FreezeCall(_site.Shared.Grid.Admins[0].Freeze(_deal.Key)));
+
+        await _site.Shared["1/1"].RefusesAsync(RefusalCode.KeyFrozen, await import.OpeningAsync());
+    }
+
+    [Fact]
     public async Task Dealer_that_is_no_holder_journals_no_secret()
     {
         var import = _site.Ceremony(await RequestAsync("1/1", "3/1"));

@@ -74,6 +74,18 @@ public sealed class PasskeyPaymentTests(WalletSite site) : WalletTests(site)
         Assert.Null((await RejectAsync(payment, RejectionStatement.For(payment.Hash, "no"))).Value.Behind);
 
         Assert.True((await account.UntilAsync("doubted", Dropped)).Rejected);
+
+        // It freezes too, and no other touch passes for that.
+        var draft = KeyFreeze.Draft(key, policy, "no").Value with { Certificate = passkey.Der };
+        Task<Outcome<KeyFreezes>> FreezeAsync(byte[] statement) =>
+            grid.FreezeKeyAsync(
+                payment.Cluster,
+                key,
+                FreezeSubmission.Of(draft with { Signature = Touch(passkey, statement).Signature }),
+                Cancellation
+            );
+        Assert.Equal(RefusalCode.ApprovalInvalid, (await FreezeAsync(RejectionStatement.For(key, "no"))).Code());
+        Assert.Equal(passkey.Identity.Uri, Assert.Single((await FreezeAsync(draft.Statement())).Value.Items).By);
     }
 
     [Fact]

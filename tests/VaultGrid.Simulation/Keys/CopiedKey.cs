@@ -38,7 +38,8 @@ internal sealed class CopiedKey(Estate estate, KeyPolicy first) : KeptKey(estate
         var file = _backup!;
         var backup = ClusterKeyBackup.Parse(file.Statement.Span).Value;
         var pieces = Admins.Open(backup.Pieces, backup.Header(), await Estate.SessionKeyAsync(node));
-        await Admins.EnactAsync(Site, Admins.Papers.RestoreKey(backup, node), new RestoreDocument(file, pieces).ToBytes());
+        var request = Admins.Papers.RestoreKey(backup, node) with { Freezes = Admins.PinnedFreezes };
+        await Admins.EnactAsync(Site, request, new RestoreDocument(file, pieces).ToBytes());
         Estate.World.Trace.Tell($"the key is restored on node {node}");
     }
 }

@@ -62,6 +62,14 @@ internal abstract class KeptKey(Estate estate, KeyPolicy first)
         estate.Judge.Order.Enacted(next);
     }
 
+    public async Task LiftAsync(Site site, KeyFreeze freeze)
+    {
+        var (policy, holders) = await DescribeAsync(site);
+        var next = policy.Lifting(freeze);
+        estate.Judge.Order.Executing(next);
+        await Admins.EnactAsync(site, Administrators.For(Admins.Papers.ChangePolicy(Key, policy, next), holders), next.ToUtf8());
+    }
+
     /// <summary>Administrators approve a smaller quorum, think better of it, and reject it.</summary>
     public async Task RejectPolicyAsync(Site site)
     {

@@ -55,6 +55,7 @@ internal sealed record SharedBackup(KeyVersion Version, KeyEvidence Evidence, IR
                 Revocations = 1,
                 Expires = admins.Papers.In(TimeSpan.FromHours(1)),
                 Purpose = "from the safe",
+                Freezes = admins.PinnedFreezes,
             },
             holders
         );

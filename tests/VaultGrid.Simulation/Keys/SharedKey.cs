@@ -43,9 +43,11 @@ internal sealed class SharedKey(Estate estate, KeyPolicy first, KeyKind kind, in
         await Admins.EnactAsync(site, Admins.Across(Admins.Papers.Refresh(told.Version), told.Nodes));
     }
 
-    public async Task ReshareAsync(Site site, Dice dice)
+    public Task ReshareAsync(Site site, Dice dice) => ReshareAsync(site, DrawHolders(dice));
+
+    public async Task ReshareAsync(Site site, List<NodeId> nodes)
     {
-        var (told, nodes) = (await ToldKey.AskAsync(site, Key), DrawHolders(dice));
+        var told = await ToldKey.AskAsync(site, Key);
         var request = Admins.Papers.Reshare(told.Version, nodes) with { Devices = Estate.DevicesOf(nodes) };
         await Admins.EnactAsync(site, Admins.Across(request, nodes.Union(told.Nodes)));
         await BackUpAsync();

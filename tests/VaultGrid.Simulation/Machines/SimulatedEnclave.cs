@@ -69,6 +69,9 @@ internal sealed class SimulatedEnclave(World world, NodeId node, DirectoryInfo d
         File.SetUnixFileMode(KeyFile, UnixFileMode.UserRead | UnixFileMode.UserWrite);
     }
 
+    /// <summary>A lie: from now on it signs, and passes shares on, as if nothing were frozen.</summary>
+    public void ForgetFreezes() => _running?.Vault.Change<Done>(state => new Step<Done>(state.With(FreezeBook.None), default), call: null);
+
     public DirectorySnapshot CopyDisk() => new(disk);
 
     public void PutBack(DirectorySnapshot copy)

@@ -81,6 +81,9 @@ internal sealed class Administrators
             await site.Grid.ApproveAsync(id, yes, default).OrSetback();
     }
 
+    /// <summary>The freezes in their pins, which go into every restore.</summary>
+    public FreezeSet PinnedFreezes { get; set; } = FreezeSet.None;
+
     /// <summary>Who was given which share, as <c>key open</c> records it.</summary>
     public HashSet<ShareOpening> Opened { get; } = [];
 
