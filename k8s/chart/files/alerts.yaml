@@ -66,6 +66,13 @@ groups:
         annotations:
           summary: "The key {{ $labels.key }} has no tested backup for its policy in force"
           description: "Run 'vaultgrid key backup', and test it with 'vaultgrid key backup verify'."
+      - alert: VaultGridKeyFrozen
+        expr: max by (key) (vaultgrid_safety_freezes) > 0
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: "The key {{ $labels.key }}, or one of its clients, is frozen"
+          description: "'vaultgrid key show' says who froze it and why."
       - alert: VaultGridKeySafetyUnknown
         expr: min(vaultgrid_safety_age_seconds) > 600
         for: 1m
