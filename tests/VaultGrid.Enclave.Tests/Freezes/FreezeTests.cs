@@ -48,7 +48,7 @@ public sealed class FreezeTests : IAsyncLifetime
 
         await Node.RefusesAsync(RefusalCode.StateConflict, new FreezeCall(first), "was lifted");
         await Node.RefusesAsync(RefusalCode.StateConflict, Change(Grid.KeyPolicy(after: _policy)), "carry on");
-        await Node.RefusesAsync(RefusalCode.StateConflict, Change(Next() with { Lifts = _policy.Lifts.Lifting(null, ulong.MaxValue - 1) }));
+        await Node.RefusesAsync(RefusalCode.StateConflict, Change(Next() with { Lifts = _policy.Lifts.Lifting(null, uint.MaxValue) }));
 
         await Node.AskAsync(new FreezeCall(Grid.Admins[2].Freeze(_key, round: 1)));
         await Node.AskAsync(lift);

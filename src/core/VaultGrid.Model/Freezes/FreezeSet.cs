@@ -68,7 +68,14 @@ public sealed record FreezeSet
     }
 
     /// <summary>Reads what <see cref="Write"/> wrote.</summary>
-    public static FreezeSet Read(ref WireReader reader) => Of(reader.List(int.MaxValue, KeyFreeze.Read));
+    public static FreezeSet Read(ref WireReader reader)
+    {
+        var listed = reader.List(int.MaxValue, KeyFreeze.Read);
+        var freezes = Of(listed);
+        if (!freezes.All.SequenceEqual(listed))
+            reader.Fail("freezes stand in their order, each once");
+        return freezes;
+    }
 
     /// <summary>Equal by content.</summary>
     public bool Equals(FreezeSet? other) => other is not null && All.SequenceEqual(other.All);

@@ -35,7 +35,10 @@ public sealed record ReleaseStatement(ReleaseHeader Header, KeyEvidence Evidence
         var header = reader.Bytes(EnclaveLimits.Document);
         var evidence = KeyEvidence.Read(ref reader);
         var sealedKey = reader.Memory(SealedKeyLimit);
-        var freezes = reader.AtEnd ? FreezeSet.None : FreezeSet.Read(ref reader);
+        var isFrozen = !reader.AtEnd;
+        var freezes = isFrozen ? FreezeSet.Read(ref reader) : FreezeSet.None;
+        if (isFrozen && freezes.IsEmpty)
+            reader.Fail("an empty list is written out");
         if (!reader.End("a release statement", out var refusal))
             return refusal;
         return ReleaseHeader.Parse(header).Is(out var parsed, out refusal)
