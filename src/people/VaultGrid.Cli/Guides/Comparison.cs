@@ -8,7 +8,7 @@ namespace VaultGrid.Cli.Guides;
 /// Compares what the folder holds with what its owner told by another way. The value is typed, and is never shown for a mere yes. A key's
 /// is asked for in every sitting: one that was right in an earlier ceremony may since have been stolen.
 /// </summary>
-internal sealed partial class Comparison(Turn turn, HashSet<string> matched)
+internal sealed partial class Comparison(Turn turn, Dictionary<string, string> matched)
 {
     // 128 bits: whoever swaps a file has to match a value that somebody else chose.
     private const int Digits = 32;
@@ -41,6 +41,9 @@ internal sealed partial class Comparison(Turn turn, HashSet<string> matched)
         var isNoted = turn.Home.Noted(turn.Me!, note) == charter.Fingerprint;
         if (isNoted && FromFile($"{note}:") is null)
             return;
+
+        // A run beside this sitting may have noted a newer one.
+        _ = matched.Remove(note);
         Fingerprint(Charter.Name, charter.Fingerprint, Participant.Officer);
         if (!isNoted)
             turn.Home.Note(turn.Me!, note, charter.Fingerprint);
@@ -54,8 +57,8 @@ internal sealed partial class Comparison(Turn turn, HashSet<string> matched)
         Compare($"device key of node {node}", expected.ToString(), "from the newest line in the enclave's log on its host", LeadOf(node));
     }
 
-    /// <summary>True where the participant has been told this fingerprint in this sitting.</summary>
-    public bool HasMatched(string of, string fingerprint) => matched.Contains($"fingerprint of {of}: {fingerprint}");
+    /// <summary>True where this is the last fingerprint of it that the participant was told in this sitting.</summary>
+    public bool HasMatched(string of, string fingerprint) => matched.GetValueOrDefault($"fingerprint of {of}") == fingerprint;
 
     private static string LeadOf(NodeId node) => $"node {node} has the device key";
 
@@ -63,9 +66,11 @@ internal sealed partial class Comparison(Turn turn, HashSet<string> matched)
 
     private void Compare(string what, string expected, string source, string lead)
     {
-        if (matched.Contains($"{what}: {expected}"))
+        // Only the newest word counts: else the folder could go back to what its owner has corrected.
+        var written = FromFile(lead);
+        if (written is null && matched.GetValueOrDefault(what) == expected)
             return;
-        var told = Plain(FromFile(lead) ?? Typed(what, source));
+        var told = Plain(written ?? Typed(what, source));
         if (told.Length < Digits)
             throw CommandEndedException.Usage($"the {what} takes at least {Digits} digits, and {told.Length} were given");
         if (!Plain(expected).StartsWith(told, StringComparison.Ordinal))
@@ -75,7 +80,7 @@ internal sealed partial class Comparison(Turn turn, HashSet<string> matched)
                 $"the {what} that you were told doesn't match the folder",
                 $"take it again, {source}; if it is the same, somebody has changed the folder or poses as its owner: stop"
             );
-        _ = matched.Add($"{what}: {expected}");
+        matched[what] = expected;
     }
 
     // The file has lines as their owners' programs printed them. The last counts: a node that was replaced has two.

@@ -10,7 +10,7 @@ internal sealed class Stay(Invocation run, GuideOptions options, Func<Turn, Task
     private static readonly TimeSpan RetryEvery = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan MaxIdle = TimeSpan.FromHours(1);
 
-    private readonly HashSet<string> _matched = [];
+    private readonly Dictionary<string, string> _matched = [];
     private string? _shown;
 
     // By the wall clock, which also counts the time that a laptop sleeps.

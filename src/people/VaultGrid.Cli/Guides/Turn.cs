@@ -14,8 +14,8 @@ internal sealed class Turn
 
     /// <param name="run">The command.</param>
     /// <param name="options">Its options.</param>
-    /// <param name="matched">What the participant has compared in this sitting.</param>
-    public Turn(Invocation run, GuideOptions options, HashSet<string> matched)
+    /// <param name="matched">The last value of everything that the participant has compared in this sitting.</param>
+    public Turn(Invocation run, GuideOptions options, Dictionary<string, string> matched)
     {
         (Run, Options) = (run, options);
         Me = run.Get(options.As) is { } name ? new Participant(name) : null;
