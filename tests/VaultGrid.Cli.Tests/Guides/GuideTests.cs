@@ -58,7 +58,7 @@ public sealed partial class GuideTests
     public Task Wallet_pays_no_id_again_after_the_loss_of_nodes_and_database() => FollowAsync("lost-site.md");
 
     [Fact]
-    public Task First_day_moves_money_in_one_sitting_under_the_described_key() => FollowAsync("one-sitting.md");
+    public Task First_day_moves_money_as_described_and_its_month_drops_no_payment() => FollowAsync("one-sitting.md", "first-month.md");
 
     [Fact]
     public async Task Script_for_Kubernetes_makes_the_Secrets_that_the_chart_mounts()
@@ -70,12 +70,14 @@ public sealed partial class GuideTests
         await FollowAsync("kubernetes.md");
     }
 
-    private static async Task FollowAsync(string name)
+    private static async Task FollowAsync(string name, params string[] sequels)
     {
-        var page = new Page(name, await File.ReadAllTextAsync(Repository.PathOf("tests", "VaultGrid.Cli.Tests", "Guides", name)));
-        if (await new PageRun(page).FirstFaultAsync() is { } fault)
+        var run = new PageRun(Read(name)) { Sequels = [.. sequels.Select(Read)] };
+        if (await run.FirstFaultAsync() is { } fault)
             Assert.Fail(fault);
     }
+
+    private static Page Read(string name) => new(name, File.ReadAllText(Repository.PathOf("tests", "VaultGrid.Cli.Tests", "Guides", name)));
 
     [GeneratedRegex(@"\bvaultgrid [a-z]")]
     private static partial Regex Typed();

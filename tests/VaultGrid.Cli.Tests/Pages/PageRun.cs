@@ -13,6 +13,9 @@ internal sealed class PageRun(Page first, Action<string>? transcript = null)
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(250);
 
+    /// <summary>Pages outside the manual that go on in the same shell.</summary>
+    public IReadOnlyList<Page> Sequels { get; init; } = [];
+
     /// <summary>Where the page and the product first differ; null where they don't.</summary>
     public async Task<string?> FirstFaultAsync()
     {
@@ -151,21 +154,19 @@ internal sealed class PageRun(Page first, Action<string>? transcript = null)
 
     private List<Page> WithFreePorts()
     {
-        var ports = first
-            .InOneShell()
+        var pages = first.InOneShell().Concat(Sequels).ToList();
+        var ports = pages
             .SelectMany(page => page.Needs("ports") ?? [])
             .Distinct()
             .ToDictionary(port => port, _ => Testing.FreePort.Take().ToString(CultureInfo.InvariantCulture));
         return
         [
-            .. first
-                .InOneShell()
-                .Select(page =>
-                    page with
-                    {
-                        Text = Regex.Replace(page.Text, @"\b\d{4,5}\b", number => ports.GetValueOrDefault(number.Value, number.Value)),
-                    }
-                ),
+            .. pages.Select(page =>
+                page with
+                {
+                    Text = Regex.Replace(page.Text, @"\b\d{4,5}\b", number => ports.GetValueOrDefault(number.Value, number.Value)),
+                }
+            ),
         ];
     }
 }
