@@ -38,7 +38,9 @@ public sealed class KeptSigningTests : IAsyncLifetime
         var (listed, other) = (Payment(Ruled.Client), Payment(Ruled.Other));
 
         await ChangeAsync(Ruled.With(_policy, "permit transfer to clients"));
-        await _node.RefusesAsync(RefusalCode.PolicyRules, other);
+        await _node.RefusesAsync(RefusalCode.PolicySuperseded, other);
+        await _node.RefusesAsync(RefusalCode.PolicyRules, other with { Approvals = [] });
+        await _node.RefusesAsync(RefusalCode.PolicyRules, Payment(Ruled.Other));
         Assert.IsType<Performed.Signed>(await _node.AskAsync(listed));
 
         await ChangeAsync(_policy with { Quorum = 3 });

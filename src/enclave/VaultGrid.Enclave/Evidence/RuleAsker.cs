@@ -8,6 +8,9 @@ namespace VaultGrid.Enclave;
 /// <param name="Caller">The client whose call it is; null for a request.</param>
 internal sealed record RuleAsker(Hash256 Document, ImmutableArray<PolicyAdmin> Approvers, RoleCertificate? Caller = null)
 {
+    /// <summary>True where the request was made under an earlier policy.</summary>
+    public bool IsKept { get; init; }
+
     /// <summary>The screeners whose clearances count, by name.</summary>
     public ImmutableArray<string> ClearedBy { get; init; } = [];
 

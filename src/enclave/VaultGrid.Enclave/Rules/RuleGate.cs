@@ -34,6 +34,8 @@ internal sealed class RuleGate(LimitKeeper limits, KeySigner signer, NonceKeeper
     {
         if (request is not null && key.Policies.Current.CheckMeaning(request.Request, reading).Refusal is { } changed)
             return changed;
+        if (request is not null && key.Policies.Current.Keeps(request.Request))
+            asker = asker with { IsKept = true };
 
         // A freeze holds from when it is on disk, and a lift from when it has its witnesses.
         if (context.Coming.Freezes.InForce(key.Hash, key.Policies.Current).Forbids(asker.Clients) is { } frozen)
@@ -78,7 +80,7 @@ internal sealed class RuleGate(LimitKeeper limits, KeySigner signer, NonceKeeper
 
         var self = key.Rules.NamesSelf ? Self(key, reading) : null;
         if (key.Rules.Judge(reading, self, key.Quorum, ownPayee) is not Judgement.Permitted permitted)
-            return Refused(key);
+            return Unpermitted(key, asker);
 
         var claim = new RuleClaim
         {
@@ -100,6 +102,12 @@ internal sealed class RuleGate(LimitKeeper limits, KeySigner signer, NonceKeeper
     }
 
     private static Refusal Refused(IRuledKey key) => new(RefusalCode.PolicyRules, $"the rules of '{key.Name}' do not permit this now");
+
+    // Left open, it would be signed unasked once a price or rule changes back. Without an approval, anybody could find limits by this.
+    private static Refusal Unpermitted(IRuledKey key, RuleAsker asker) =>
+        asker is { IsKept: true, Approvers.IsEmpty: false }
+            ? new(RefusalCode.PolicySuperseded, $"'{key.Name}' has a new policy, whose rules don't permit this request")
+            : Refused(key);
 
     private static Outcome<Done> Wait(IRuledKey key, RuleAsker asker, RuleVerdict.Waiting waiting)
     {
