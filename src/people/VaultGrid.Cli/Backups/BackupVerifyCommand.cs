@@ -34,7 +34,7 @@ internal sealed class BackupVerifyCommand : KeyVerb
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
-        var paths = run.Get(_backup);
+        var paths = LaterPolicies.LeaveOut(run.Get(_backup));
         var custody = KeyBackupFile.CustodyOf(paths[0]);
         CheckOptions(run, custody);
         if (custody == KeyCustody.Domain)

@@ -11,11 +11,19 @@ namespace VaultGrid.Cli.Backups;
 /// </summary>
 internal static class LaterPolicies
 {
+    private const string Extension = ".policies";
     private const int MaxBytes = 4 * PolicyHistory.HandoverBytes;
 
     private static ReadOnlySpan<byte> Tag => "VaultGrid/v1/later-policies\0"u8;
 
     public static string PathOf(SharedBackup backup) => PathBeside(backup.Shares[0], backup);
+
+    /// <summary>Leaves out those that a pattern has matched beside the shares. One from elsewhere stays, and is complained of.</summary>
+    public static string[] LeaveOut(string[] paths)
+    {
+        var folders = paths.Where(path => Path.GetExtension(path) != Extension).Select(Path.GetDirectoryName).ToHashSet();
+        return Array.FindAll(paths, path => Path.GetExtension(path) != Extension || !folders.Contains(Path.GetDirectoryName(path)));
+    }
 
     /// <summary>The backup's evidence with the newest changes that lie beside any of its files.</summary>
     public static KeyEvidence Read(SharedBackup backup) =>
@@ -69,5 +77,5 @@ internal static class LaterPolicies
     private static ulong NumberOf(KeyEvidence evidence) => KeyPolicy.Parse(evidence.Policy.Span).OrEnd("the key's policy").Number;
 
     private static string PathBeside(KeptShare share, SharedBackup backup) =>
-        Path.Combine(Path.GetDirectoryName(share.Path)!, $"{backup.Policy!.KeyId}-{backup.Version.Key.ToString()[2..10]}.policies");
+        Path.Combine(Path.GetDirectoryName(share.Path)!, $"{backup.Policy!.KeyId}-{backup.Version.Key.ToString()[2..10]}{Extension}");
 }

@@ -19,25 +19,12 @@ internal static class RecoveryUpkeep
     /// <summary>For a command that has done its own work, and doesn't fail by this.</summary>
     /// <param name="run">The command.</param>
     /// <param name="key">The key that has changed; null for all.</param>
-    public static async Task FollowAsync(Invocation run, Hash256? key)
-    {
-        try
+    public static Task FollowAsync(Invocation run, Hash256? key) => OrWarnAsync(run, async () =>
         {
+            // One key's trouble must not leave the others behind.
             foreach (var backup in AtHand(run).Where(backup => (key ?? backup.Version.Key) == backup.Version.Key))
-            {
-                if (await UpdateAsync(run, backup))
-                    run.Screen.Progress(
-                        $"note: {LaterPolicies.PathOf(backup)} has the new policy: add it to the other copies of the backup"
-                    );
-            }
-        }
-        catch (Exception failed) when (failed is CommandEndedException or IOException or UnauthorizedAccessException)
-        {
-            run.Screen.Progress(
-                $"warning: '{OwnDirectory.Kit}' may lack a new policy, so run 'vaultgrid key backup update': {failed.Message}"
-            );
-        }
-    }
+                await OrWarnAsync(run, () => UpdateAndTellAsync(run, backup));
+        });
 
     /// <summary>False where there is nothing new, as for a key that the grid no longer has.</summary>
     public static async Task<bool> UpdateAsync(Invocation run, SharedBackup backup)
@@ -52,5 +39,25 @@ internal static class RecoveryUpkeep
         var stated = evidence.UpTo(inForce)
             ?? throw CommandEndedException.Unverified($"the grid's history of '{backup.Policy!.KeyId}' lacks the policy in force");
         return LaterPolicies.Write(backup, stated);
+    }
+
+    private static async Task UpdateAndTellAsync(Invocation run, SharedBackup backup)
+    {
+        if (await UpdateAsync(run, backup))
+            run.Screen.Progress($"note: {LaterPolicies.PathOf(backup)} has the new policy: add it to the other copies of the backup");
+    }
+
+    private static async Task OrWarnAsync(Invocation run, Func<Task> update)
+    {
+        try
+        {
+            await update();
+        }
+        catch (Exception failed) when (failed is CommandEndedException or IOException or UnauthorizedAccessException)
+        {
+            run.Screen.Progress(
+                $"warning: '{OwnDirectory.Kit}' may lack a new policy, so run 'vaultgrid key backup update': {failed.Message}"
+            );
+        }
     }
 }

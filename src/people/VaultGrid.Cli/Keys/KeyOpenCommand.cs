@@ -27,7 +27,7 @@ internal sealed class KeyOpenCommand : KeyVerb
     protected override Task<Report> RunAsync(Invocation run)
     {
         _opening.CheckOut(run);
-        var paths = run.Get(_backup);
+        var paths = LaterPolicies.LeaveOut(run.Get(_backup));
         if (paths is [var path] && KeyBackupFile.IsRequest(path))
             return OpenForRestoreAsync(run, path);
 

@@ -41,14 +41,15 @@ internal sealed class KeyRestoreCommand : KeyVerb
 
     protected override Task<Report> RunAsync(Invocation run)
     {
-        var custody = Only ?? (run.IsGiven(_node) ? KeyCustody.Copied : CustodyOf(run.Get(_backup)));
+        var paths = LaterPolicies.LeaveOut(run.Get(_backup));
+        var custody = Only ?? (run.IsGiven(_node) ? KeyCustody.Copied : CustodyOf(paths));
         CheckOptions(run, custody);
         PinnedOpenings.Add(run, [.. run.Get(_opened).SelectMany(PinnedOpenings.In)]);
         return custody switch
         {
             KeyCustody.Domain => StoreDomainAsync(run),
             KeyCustody.Shared when run.IsGiven(_pieces) => RestoreShareAsync(run),
-            KeyCustody.Shared => new SharedRestoreWriter(run, _holders, _request, _admins, _sites, _witness).WriteAsync(run.Get(_backup)),
+            KeyCustody.Shared => new SharedRestoreWriter(run, _holders, _request, _admins, _sites, _witness).WriteAsync(paths),
             _ => RestoreKeyAsync(run),
         };
     }

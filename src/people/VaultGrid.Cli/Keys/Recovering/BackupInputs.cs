@@ -1,3 +1,4 @@
+using VaultGrid.Cli.Backups;
 using VaultGrid.Cli.Files;
 using VaultGrid.Dealing;
 
@@ -21,7 +22,8 @@ internal sealed class BackupInputs : OptionGroup
 
     public BackupSet Read(Invocation run)
     {
-        var sets = BackupSet.Of([.. run.Get(_files).SelectMany(FilesIn).Select(file => Read(run, file)).OfType<KeptBackup>()]);
+        var files = LaterPolicies.LeaveOut(run.Get(_files)).SelectMany(FilesIn);
+        var sets = BackupSet.Of([.. files.Select(file => Read(run, file)).OfType<KeptBackup>()]);
         if (sets.Count == 0)
             throw new CommandEndedException(
                 ExitCode.Refused,
