@@ -31,9 +31,20 @@ public sealed class CarriedPolicyTests(LyingGrid grid) : LyingGridTest(grid)
 
     private async Task RecoveryKeepsAPolicyThatTheGridWithholdsAsync()
     {
-        const string FromRecovery = "vaultgrid key restore recovery/*.backup --purpose lost";
+        const string FromRecovery = "vaultgrid key restore recovery/carried-* --purpose lost";
         await User.RunAsync("cp -r safe recovery");
+        await User.RunAsync("vaultgrid key policy carried --refresh 9d --purpose rival --out rival.json");
+        var rival = (string)(await User.JsonAsync("vaultgrid request submit rival.json"))["requestId"]!;
         await User.EnactAsync("vaultgrid key policy carried --refresh 20d --keep-requests");
+        Assert.Contains(
+            "another change came first",
+            (await User.RunAsync($"vaultgrid request show {rival}")).Output,
+            StringComparison.Ordinal
+        );
+        await User.FailAsync("vaultgrid key price carried ETH 1 USD --after rival.json --out late.json", "another change has ended");
+
+        Assert.DoesNotContain("damaged", (await User.RunAsync($"{FromRecovery} --out all.json")).Error, StringComparison.Ordinal);
+        Assert.Equal("3", (string?)(await User.JsonAsync("vaultgrid key backup update recovery"))["keys"]![0]!["policy"]);
         Relay.Change("GET /shared-keys/*/evidence", told =>
         {
             var evidence = Wire.Read(Forgery.Bytes(told["evidence"]), KeyEvidence.Read) with { Changes = [] };

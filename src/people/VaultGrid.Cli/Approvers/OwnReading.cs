@@ -1,5 +1,6 @@
 using VaultGrid.Cli.Approvals;
 using VaultGrid.Cli.Backups;
+using VaultGrid.Cli.Keys;
 using VaultGrid.Cli.Requests;
 using VaultGrid.Crypto.Ethereum;
 using VaultGrid.WebConsole;
@@ -17,6 +18,8 @@ internal static class OwnReading
         var view = new RequestView(context) { Warnings = PinnedSites.Warnings(run, request) }.WithComparisons(run, file.Request);
         if (pending.TakesApprovals)
             view = await WithKeyAsync(run, request, view);
+        if (pending.TakesApprovals && request is ChangePolicyRequest change)
+            view = view with { Warnings = [.. view.Warnings, .. (await OpenChanges.WarningsAsync(run, change)).Select(Warning)] };
         try
         {
             RestorePins.Check(run, file);

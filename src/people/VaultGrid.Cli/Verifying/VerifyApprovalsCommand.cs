@@ -26,7 +26,7 @@ internal sealed class VerifyApprovalsCommand()
         var approvals = _input.ReadApprovals(run);
         var policy = KeyPolicy.Parse(InputFile.Utf8(run.Get(_policy))).OrEnd(run.Get(_policy));
         var trusted = CertificateFile.ReadTrusted(run.Get(_authorities), run.Now);
-        if (!SiteApprovals.SitesOf(file.Request.Request).Any(site => site.Policy == policy.Hash()))
+        if (!policy.Keeps(file.Request.Request) && !SiteApprovals.SitesOf(file.Request.Request).Any(site => site.Policy == policy.Hash()))
             throw CommandEndedException.Refused(
                 new Refusal(
                     RefusalCode.PolicySuperseded,

@@ -64,6 +64,15 @@ public sealed record ReadingContext
             .MaxBy(policy => policy?.Number)
         ?? PolicyOf(request);
 
+    /// <summary>True where the key has another policy in the place that a change asks for, or beyond it.</summary>
+    internal bool HasOvertaken(KeyPolicy asked) =>
+        InForce.Any(utf8 =>
+            KeyPolicy.Parse(utf8.Span).Is(out var policy, out _)
+            && policy.KeyId == asked.KeyId
+            && policy.Number >= asked.Number
+            && policy.Hash() != asked.Hash()
+        );
+
     /// <summary>The policy's names, with <see cref="Descriptors"/>.</summary>
     public KnownNames NamesFor(Request request)
     {

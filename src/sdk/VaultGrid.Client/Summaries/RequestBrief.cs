@@ -80,7 +80,12 @@ public sealed record RequestBrief(
         }
 
         if (request is ChangePolicyRequest asked && Alone(document).Policy(asked.NextPolicy) is { } next)
+        {
             facts.Add(new SummaryLine("open requests", Differences.OpenRequests(next)));
+            if (context.Status?.State == "open" && context.HasOvertaken(next))
+                warnings.Insert(0, $"another change came first, {GridsWord}, so this one can't take effect: make it anew");
+        }
+
         var judge = context.JudgeOf(request);
         if (judge?.Keeps(request) is true)
             facts.Add(new SummaryLine("judged by", $"the later policy {judge.Number}, with its rules and prices, {GridsWord}"));
