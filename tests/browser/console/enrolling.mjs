@@ -7,7 +7,7 @@ import { PHONE_HOST, plugInSecurityKey } from '../chromium.mjs';
 import { chain, hex, lie, origin, rest, shell, startPhoneHost, until } from '../grid.mjs';
 import { account, ACCOUNT, ada, approve, ben, click, order, refuseDeposit, SENDER, sign, visit } from './deciding.mjs';
 import { inspectLayout } from './inspect.mjs';
-import { dialog, follow, main, navigate, page, sees, step } from './page.mjs';
+import { dialog, follow, main, navigate, page, sees, settled, step } from './page.mjs';
 
 const LANDLORD = '0x27b1fdb04752bbc536007a920d24acb045561c26';
 
@@ -40,7 +40,9 @@ async function signIn(person, path) {
   await plugInSecurityKey(page, person.passkeys);
   if (page.url().startsWith(host.address.origin)) await page.evaluate(() => localStorage.clear());
   await open(path);
-  await navigate(() => click('Sign in with your passkey'));
+  await Promise.all([page.waitForEvent('load'), click('Sign in with your passkey')]);
+  await main.locator('h1').waitFor();
+  await settled();
 }
 
 async function enrol(person, link) {

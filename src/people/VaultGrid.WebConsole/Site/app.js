@@ -48,7 +48,7 @@ async function pageOf(route, args, query, left) {
     const { default: page } = await import(`./pages/${route.page}.js`);
     return await page({ ...user, args, query, live: live.bind(null, left) });
   } catch (problem) {
-    if (problem.needs === 'sign-in') return signInPage(() => show().then(focusPage));
+    if (problem.needs === 'sign-in') return signInPage();
     return [heading(route?.title ?? 'VaultGrid'), failure(problem), row(button('Try again', show))];
   }
 }

@@ -12,10 +12,13 @@ async function signIn() {
   const { token, ...passkey } = await post('/console/api/phone/sign-in', { challenge, assertion: signature });
   localStorage.setItem('token', token);
   remember({ ...passkey, id });
+
+  // The page remembers readings, which the host may have shown to somebody else, or before its restart.
+  location.reload();
 }
 
-export const signInPage = goOn => [
+export const signInPage = () => [
   heading('Sign in', 'Signing in approves nothing. Each answer takes a touch of its own.'),
-  action('Sign in with your passkey', () => signIn().then(goOn)),
+  action('Sign in with your passkey', signIn),
   aside('No passkey yet? Open a key in the approver on your computer, and choose Enrol a phone.'),
 ];
