@@ -18,8 +18,8 @@ public class LyingRelay : DispatchProxy
     protected override object? Invoke(MethodInfo? targetMethod, object?[]? args)
     {
         var method = targetMethod!;
-        if (method.ReturnType == typeof(IWallet))
-            return Wrap(typeof(IWallet), Ask(), Lies);
+        if (method.Name is "get_Wallet" or "get_SharedKeys")
+            return Wrap(method.ReturnType, Ask(), Lies);
         return Lies.TryGetValue(method.Name, out var lie) ? lie(args!, Ask) : Ask();
 
         object Ask() => method.Invoke(_inner, args)!;

@@ -7,6 +7,7 @@ using VaultGrid.Agent.Wallets;
 using VaultGrid.Chain.Evm;
 using VaultGrid.Crypto.Bitcoin;
 using VaultGrid.Crypto.Ethereum;
+using VaultGrid.Model.Rules;
 
 namespace VaultGrid.Agent.Tests.Wallets;
 
@@ -118,7 +119,7 @@ public sealed class WalletRestTests(AgentGrid grid, WalletKey key) : IClassFixtu
         Assert.Equal(Unverified, await desk.BackendAsync("pay", "approved", key.Acme, "2"));
         Assert.Equal(Unverified, await desk.BackendAsync("pay", "approved-named", "acme", "2"));
         desk.Forge<Page<BookEntry>>(nameof(IWallet.GetAddressBookAsync), _ => new([new(key.Thief, ["book"], "acme")], null));
-        Assert.Equal(Unverified, await desk.BackendAsync("pay", "false-book", "acme", "1"));
+        Assert.Equal(Unverified, await desk.CodeAsync("address-book"));
 
         Assert.All((await desk.CallAsync("payments"))["items"]!.AsArray(), payment => Assert.Equal("dropped", (string?)payment!["state"]));
 
@@ -127,6 +128,30 @@ public sealed class WalletRestTests(AgentGrid grid, WalletKey key) : IClassFixtu
         {
             var diverted = await grid.Client.Wallet.SendAsync(desk.Account.Name, order with { To = key.Thief }, Cancel);
             return diverted.Then<PaymentStatus>(payment => order.To == key.Acme ? payment with { To = key.Acme } : payment);
+        }
+    }
+
+    [Fact]
+    public async Task Relay_that_forges_the_policy_too_gives_a_name_no_other_address()
+    {
+        await using var desk = await WalletDesk.StartAsync(grid, key);
+        var payer = await OwnCallPayer.OpenAsync(desk.Relay.Grid, grid.Desk, desk.Account.Name, grid.Core.Verifier!, Cancel).Must();
+        var order = new PaymentOrder
+        {
+            Id = "named",
+            To = "acme",
+            Amount = "1",
+        };
+        desk.Relay.Lies[nameof(IWallet.SendAsync)] = (arguments, _) =>
+            grid.Client.Wallet.SendAsync(desk.Account.Name, (PaymentOrder)arguments[1]! with { To = key.Thief }, Cancel);
+        desk.Forge<SharedKeyStatus>(nameof(grid.Client.SharedKeys.GetAsync), shared => shared with { PolicyDocument = Forged(shared) });
+
+        Refused(RefusalCode.GridUnverified, await payer.PayAsync(order, Cancel));
+
+        byte[] Forged(SharedKeyStatus shared)
+        {
+            var rules = PolicyRules.Create([PolicyRule.Understand("permit transfer").Value], [], [new("acme", key.Thief)], []).Value;
+            return (KeyPolicy.Parse(shared.PolicyDocument.Span).Value with { Rules = rules }).ToUtf8();
         }
     }
 

@@ -41,7 +41,13 @@ internal sealed class PaymentFollowing(string wait) : OptionGroup
     /// <summary>Pays, and repeats the order for as long as it is to wait: only that signs a payment once it is cleared.</summary>
     public async Task<PaymentStatus> PayByOwnCallAsync(Invocation run, string account, PaymentOrder order)
     {
-        var payer = await OwnCallPayer.OpenAsync(run.Grid, run.Identity, account, run.Cancellation).OrEnd();
+        // Only the key's policy says whom a name means.
+        var isNamed = ChainFamilies.All.All(family => family.ReadAddress(order.To).Refusal is not null);
+        var opening =
+            isNamed && run.Verifier is { } verifier
+                ? OwnCallPayer.OpenAsync(run.Grid, run.Identity, account, verifier, run.Cancellation)
+                : OwnCallPayer.OpenAsync(run.Grid, run.Identity, account, run.Cancellation);
+        var payer = await opening.OrEnd();
         var (end, isTold) = (run.Now + run.Get(_waitFor), false);
         while (true)
         {

@@ -21,10 +21,14 @@ public sealed class OwnCallPayer
     private readonly TlsIdentity _identity;
     private readonly WalletAccountStatus _account;
     private readonly KeyPolicy _policy;
+    private readonly GridVerifier? _verifier;
     private readonly TimeProvider _time;
 
-    private OwnCallPayer(IVaultGrid grid, TlsIdentity identity, WalletAccountStatus account, KeyPolicy policy, TimeProvider time) =>
-        (_grid, _identity, _account, _policy, _time) = (grid, identity, account, policy, time);
+    private OwnCallPayer(IVaultGrid grid, TlsIdentity identity, WalletAccountStatus account, KeyPolicy policy, GridVerifier? verifier)
+    {
+        (_grid, _identity, _account, _policy, _verifier) = (grid, identity, account, policy, verifier);
+        _time = verifier?.Time ?? TimeProvider.System;
+    }
 
     internal WalletAccountStatus Account => _account;
 
@@ -49,7 +53,7 @@ public sealed class OwnCallPayer
         if (ChainFamilies.Of(found.Chain).Refusal is { } unknown)
             return unknown;
         return (await AccountPolicy.FindAsync(grid, found, cancellationToken).ConfigureAwait(false)).Then<OwnCallPayer>(
-            payer => new OwnCallPayer(grid, identity, payer.Account, payer.Policy, TimeProvider.System)
+            payer => new OwnCallPayer(grid, identity, payer.Account, payer.Policy, verifier: null)
         );
     }
 
@@ -77,7 +81,7 @@ public sealed class OwnCallPayer
         var stated = await verifier
             .VerifyPolicyAsync(found.Key!.Value, found.Clusters, payer._policy, cancellationToken)
             .ConfigureAwait(false);
-        return stated.Then<OwnCallPayer>(_ => new OwnCallPayer(grid, identity, payer._account, payer._policy, verifier.Time));
+        return stated.Then<OwnCallPayer>(_ => new OwnCallPayer(grid, identity, payer._account, payer._policy, verifier));
     }
 
     /// <summary>
@@ -183,6 +187,8 @@ public sealed class OwnCallPayer
             return payment;
         if (!PaymentCheck.Check(from, payment, order, Tokens).Is(out var asked, out var refusal))
             return refusal;
+        if (order is not null && await CheckNameAsync(order.To, payment.To, cancellationToken).ConfigureAwait(false) is { } misnamed)
+            return misnamed;
         var gaps = order is { FillGaps: true } && payeePath is null ? PaymentCheck.GapsOf(Family, payment, order) : null;
         asked = asked with { Subject = asked.Subject with { PayeePath = payeePath }, Gaps = gaps };
         RequestSubmission? call = null;
@@ -203,6 +209,21 @@ public sealed class OwnCallPayer
         if (gaps is not null)
             signed = signed with { Call = call!.Request };
         return await _grid.Wallet.SubmitSignedAsync(from.Name, payment.Id, signed, cancellationToken).ConfigureAwait(false);
+    }
+
+    // The wallet looks a name up. Payees change while a payer lives, so the policy of today says whether it did so truly.
+    private async Task<Refusal?> CheckNameAsync(string to, string shownTo, CancellationToken cancellationToken)
+    {
+        if (OrderedTransfer.PlaceOf(to) is not null)
+            return null;
+        if (!(await AccountPolicy.FindAsync(_grid, _account, cancellationToken).ConfigureAwait(false)).Is(out var today, out var refusal))
+            return refusal;
+        if (new RequestComparison(_account, today.Policy).OfName(to, shownTo) is { } difference)
+            return new Refusal(RefusalCode.WalletSignature, $"the wallet built another transaction than was ordered: {difference}");
+        if (_verifier is null)
+            return null;
+        var stated = _verifier.VerifyPolicyAsync(_account.Key!.Value, today.Account.Clusters, today.Policy, cancellationToken);
+        return (await stated.ConfigureAwait(false)).Refusal;
     }
 }
 

@@ -8,15 +8,11 @@ internal sealed class OwnCalls(IVaultGrid grid, TlsIdentity identity, GridVerifi
 {
     private readonly OwnCallPayers _payers = new(grid, identity, verifier);
 
-    public async Task<Outcome<PaymentStatus>> PayAsync(string account, PaymentOrder order, CancellationToken cancellationToken) =>
-        (await AddressedAsync(account, order, cancellationToken)).Is(out var addressed, out var refusal)
-            ? await _payers.UseCurrentAsync(account, payer => PayAsync(payer, addressed, cancellationToken), cancellationToken)
-            : refusal;
+    public Task<Outcome<PaymentStatus>> PayAsync(string account, PaymentOrder order, CancellationToken cancellationToken) =>
+        _payers.UseCurrentAsync(account, payer => PayAsync(payer, order, cancellationToken), cancellationToken);
 
-    public async Task<Outcome<PaymentStatus>> PreviewAsync(string account, PaymentOrder order, CancellationToken cancellationToken) =>
-        (await AddressedAsync(account, order, cancellationToken)).Is(out var addressed, out var refusal)
-            ? await _payers.UseCurrentAsync(account, payer => payer.PreviewAsync(addressed, cancellationToken), cancellationToken)
-            : refusal;
+    public Task<Outcome<PaymentStatus>> PreviewAsync(string account, PaymentOrder order, CancellationToken cancellationToken) =>
+        _payers.UseCurrentAsync(account, payer => payer.PreviewAsync(order, cancellationToken), cancellationToken);
 
     /// <summary>Signs a cancellation that waits for this client. That of a sweep is left to the next pass.</summary>
     public async Task<Outcome<PaymentStatus>> SignCancellationAsync(
@@ -79,17 +75,5 @@ internal sealed class OwnCalls(IVaultGrid grid, TlsIdentity identity, GridVerifi
         return payment is { State: not PaymentStates.Unsigned, Unsigned: not null, RequestId: null, Transactions: [.., { Cancels: false }] }
             ? await payer.SignAsync(payer.Account, payment, order with { FillGaps = false }, payeePath: null, cancellationToken)
             : payment;
-    }
-
-    // A name would leave the payee to the wallet.
-    private async Task<Outcome<PaymentOrder>> AddressedAsync(string account, PaymentOrder order, CancellationToken cancellationToken)
-    {
-        if (OrderedTransfer.PlaceOf(order.To) is not null)
-            return order;
-        if (!(await GetBookAsync(account, cancellationToken)).Is(out var book, out var refusal))
-            return refusal;
-        if (book.Items.FirstOrDefault(entry => entry.Name == PastedText.Trim(order.To)) is not { } payee)
-            return new Refusal(RefusalCode.WalletPayee, "the payee is neither a name of the address book nor a valid address");
-        return order with { To = payee.Address };
     }
 }
