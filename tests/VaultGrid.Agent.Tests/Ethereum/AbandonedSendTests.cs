@@ -19,10 +19,33 @@ public sealed class AbandonedSendTests(AgentGrid grid)
         await grid.ApproveAsync(request);
         var behind = await agent.SendAsync(account.Payment(1));
 
+        agent.LookSoon();
         await account.MinedAsync(behind);
 
         Assert.Equal("0x0", (string?)(await agent.PayAsync(account.Payment(Large)))["nonce"]);
         Assert.Equal((Large + 1, 1), (await account.PaidAsync(), agent.Filed.All.Count));
+    }
+
+    [Fact]
+    public async Task Approved_send_that_holds_up_nobody_goes_out_only_if_its_caller_got_no_error()
+    {
+        var account = await TestAccount.RuledAsync(grid);
+        await using var agent = await RpcAgent.StartAsync(account);
+        await grid.ApproveAsync(await agent.RequestOfAsync(Send, account.Payment(Large + 1, ("nonce", "0x1"))));
+        var last = await agent.RequestOfAsync(Send, account.Payment(Large + 2, ("nonce", "0x2")));
+        agent.Patience = Long;
+        await agent.RestartAsync();
+        while (agent.Filed.HasNext)
+            await agent.Filed.NextAsync();
+        await grid.ApproveAsync(await HangUpAsync(agent, account));
+        await grid.RejectAsync(last, "no");
+
+        // The agent goes by nonce, so it has dealt with the second send when it frees the last.
+        agent.LookSoon();
+        await Wait.UntilAsync("the last is freed", () => agent.Log.Any(line => line.Contains("is rejected", StringComparison.Ordinal)));
+        await Wait.UntilAsync("the first is paid", async () => await account.PaidAsync() > 0);
+
+        Assert.Equal(Large, await account.PaidAsync());
     }
 
     [Fact]
@@ -54,6 +77,7 @@ public sealed class AbandonedSendTests(AgentGrid grid)
         };
 
         var behind = await grid.Client.PayByOwnCallAsync(grid.Desk, account.Wallet!, order, Cancel).Must();
+        agent.LookSoon();
 
         Assert.Equal("0x1", (string?)(await account.MinedAsync(behind.Hash!))["nonce"]);
         Assert.Equal(TestAccount.Ether, await account.PaidAsync());

@@ -18,6 +18,7 @@ internal sealed class RpcAgent : IAsyncDisposable
     private readonly TestAccount _account;
     private readonly IVaultGrid? _through;
     private readonly HttpClient _http = new(new SocketsHttpHandler { UseProxy = false }) { Timeout = TimeSpan.FromMinutes(3) };
+    private readonly SkippingTime _time = new();
     private AgentCore? _core;
     private AgentHost? _host;
     private Uri? _url;
@@ -30,7 +31,8 @@ internal sealed class RpcAgent : IAsyncDisposable
 
     public FiledRequests Filed { get; }
 
-    private TimeSpan Patience { get; init; }
+    /// <summary>Its <c>--wait</c>, from the next start on.</summary>
+    public TimeSpan Patience { get; set; }
 
     public NodeProxy Node { get; }
 
@@ -67,7 +69,8 @@ internal sealed class RpcAgent : IAsyncDisposable
         _core = grid.NewCore(
             settings => settings with { StateDirectory = State, Offers = [new KeyOffer(_account.Key, null)], Wait = Patience },
             _through,
-            log: Log.Enqueue
+            _time,
+            Log.Enqueue
         );
         _host = new AgentHost(AccessToken.Of(Encoding.ASCII.GetBytes(grid.Token)).Value, null, TimeProvider.System, Log.Enqueue);
         var options = new EthereumOptions(new IPEndPoint(IPAddress.Loopback, 0), [new(_account.Key.ToString())])
@@ -107,6 +110,9 @@ internal sealed class RpcAgent : IAsyncDisposable
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => sending);
         return request;
     }
+
+    /// <summary>Skips the pause between the agent's looks at sends without a caller.</summary>
+    public void LookSoon() => _time.Skip(TimeSpan.FromSeconds(10));
 
     public Task<string> PendingCountAsync() => ResultAsync("eth_getTransactionCount", _account.Address.ToString(), "pending");
 
@@ -156,5 +162,14 @@ internal sealed class RpcAgent : IAsyncDisposable
             await _host.DisposeAsync();
         if (_core is not null)
             await _core.DisposeAsync();
+    }
+
+    private sealed class SkippingTime : TimeProvider
+    {
+        private long _skipped;
+
+        public void Skip(TimeSpan time) => Interlocked.Add(ref _skipped, (long)(time.TotalSeconds * TimestampFrequency));
+
+        public override long GetTimestamp() => base.GetTimestamp() + Interlocked.Read(ref _skipped);
     }
 }

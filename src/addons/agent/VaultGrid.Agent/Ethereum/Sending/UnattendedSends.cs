@@ -55,8 +55,8 @@ internal sealed class UnattendedSends(
         }
         else if (!callers.IsAwaited(record))
         {
-            // An agent that doesn't wait has told the caller to come again, and leaves it the choice while that harms nobody.
-            if (core.Waits.Patience > TimeSpan.Zero || (await BehindAsync(record)).Count > 0)
+            // A caller that got an error may have paid in another way, so it keeps the choice while that harms nobody.
+            if (callers.HasHungUp(record) || (await BehindAsync(record)).Count > 0)
                 await SendIfApprovedAsync(record, key);
         }
     }
