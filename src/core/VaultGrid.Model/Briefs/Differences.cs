@@ -9,7 +9,7 @@ namespace VaultGrid.Model;
 public static class Differences
 {
     // What ties a document to the earlier ones. OpenRequests tells what the last two mean.
-    private static readonly string[] Links = ["v", "number", "predecessor", KeptRequests.PoliciesMember, KeptRequests.UnnamedMember];
+    private static readonly string[] Links = ["v", "number", "predecessor", KeptRequests.PoliciesMember, KeptRequests.UnnamedMember, "lifts"];
 
     private static readonly Dictionary<string, string> Labels = new(StringComparer.Ordinal)
     {
