@@ -8,8 +8,16 @@ namespace VaultGrid.Model;
 /// <remarks>It compares the members as they are signed, so a member that a later version adds can't change unseen.</remarks>
 public static class Differences
 {
-    // What ties a document to the earlier ones. OpenRequests tells what the last two mean.
-    private static readonly string[] Links = ["v", "number", "predecessor", KeptRequests.PoliciesMember, KeptRequests.UnnamedMember, "lifts"];
+    // What ties a document to the earlier ones. OpenRequests and Loosenings put the last three into words.
+    private static readonly string[] Links =
+    [
+        "v",
+        "number",
+        "predecessor",
+        KeptRequests.PoliciesMember,
+        KeptRequests.UnnamedMember,
+        "lifts",
+    ];
 
     private static readonly Dictionary<string, string> Labels = new(StringComparer.Ordinal)
     {
