@@ -75,12 +75,13 @@ public sealed class RoundTripTests(RelayFixture fixture) : IClassFixture<RelayFi
         [nameof(IVaultGrid.GetHostsAsync)] = async grid => (await grid.GetHostsAsync(default).Value(), []),
         [nameof(IVaultGrid.GetBackupsAsync)] = async grid => (await grid.GetBackupsAsync(Cluster, Key, default).Value(), [Cluster, Key]),
         [nameof(IVaultGrid.FreezeKeyAsync)] = async grid =>
-{
-var (key, freeze) = (Filled.Of<Hash256>(), Filled.Of<FreezeSubmission>());
-return (await grid.FreezeKeyAsync(Cluster, key, freeze, default).Value(), [Cluster, key, freeze]);
-},
-[nameof(IVaultGrid.GetFreezesAsync)] = async grid => (await grid.GetFreezesAsync(Cluster, Filled.Of<Hash256>(), default).Value(), [Cluster, Filled.Of<Hash256>()]),
-[nameof(IVaultGrid.GetAuditLogAsync)] = async grid => (await grid.GetAuditLogAsync(Cluster, default).Value(), [Cluster]),
+        {
+            var (key, freeze) = (Filled.Of<Hash256>(), Filled.Of<FreezeSubmission>());
+            return (await grid.FreezeKeyAsync(Cluster, key, freeze, default).Value(), [Cluster, key, freeze]);
+        },
+        [nameof(IVaultGrid.GetFreezesAsync)] = async grid =>
+            (await grid.GetFreezesAsync(Cluster, Filled.Of<Hash256>(), default).Value(), [Cluster, Filled.Of<Hash256>()]),
+        [nameof(IVaultGrid.GetAuditLogAsync)] = async grid => (await grid.GetAuditLogAsync(Cluster, default).Value(), [Cluster]),
         [nameof(IVaultGrid.ListAuditAsync)] = async grid => (await grid.ListAuditAsync(Cluster, Page, default).Value(), [Cluster, Page]),
         [nameof(IVaultGrid.ProveAuditAsync)] = async grid =>
             (await grid.ProveAuditAsync(Cluster, Proof, default).Value(), [Cluster, Proof]),
@@ -99,6 +100,16 @@ return (await grid.FreezeKeyAsync(Cluster, key, freeze, default).Value(), [Clust
                 Cached = true,
             };
             return (await grid.ListKeySafetyAsync(query, default).Value(), [query]);
+        },
+        [nameof(IVaultGrid.ListKeyLimitsAsync)] = async grid =>
+        {
+            var query = new KeyLimitsQuery
+            {
+                After = Page.After,
+                Limit = Page.Limit,
+                Key = Hash256.Sha256([1]),
+            };
+            return (await grid.ListKeyLimitsAsync(query, default).Value(), [query]);
         },
         [nameof(IVaultGrid.ListExpiriesAsync)] = async grid => (await grid.ListExpiriesAsync(Page, default).Value(), [Page]),
         [nameof(IVaultGrid.ReportCertificatesAsync)] = async grid =>

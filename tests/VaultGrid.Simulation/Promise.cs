@@ -29,6 +29,9 @@ internal enum Promise
     /// <summary>A change that keeps requests ends no payment that it permits, and asks for no approval again.</summary>
     RoutineEndsNothing,
     TotalHolds,
+
+    /// <summary>While all holders are up and honest, no payment within a total is refused, and the grid shows what is left.</summary>
+    TotalIsPaid,
     ListedPayeeUnpaid,
     DepositCreditedOnce,
     OneCustomerPerAddress,

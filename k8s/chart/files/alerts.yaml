@@ -80,6 +80,13 @@ groups:
         annotations:
           summary: "The safety of the keys is no longer judged, so a lost holder would raise no alert"
           description: "Run 'vaultgrid doctor', and read the silos' logs."
+      - alert: VaultGridLimitNearlyUsed
+        expr: max by (key, total) (vaultgrid_limits_used) >= 0.8
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: "Key {{ $labels.key }} has spent 80 % or more of its total of {{ $labels.total }}"
+          description: "Run 'vaultgrid key limits'. Freeze the key if you don't know these payments."
       - alert: VaultGridSiteUnreachable
         expr: min by (site) (vaultgrid_site_reachable) == 0
         for: 5m

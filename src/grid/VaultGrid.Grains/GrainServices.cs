@@ -12,6 +12,7 @@ using VaultGrid.Grains.Screenings;
 using VaultGrid.Grains.SharedKeys;
 using VaultGrid.Grains.Signing;
 using VaultGrid.Grains.Sites;
+using VaultGrid.Grains.Totals;
 using VaultGrid.Grains.Trusts;
 using VaultGrid.Grains.Wallets;
 using VaultGrid.Model.Certificates;
@@ -48,6 +49,8 @@ public static class GrainServices
         services.AddSingleton<NodeRoute>();
         services.AddSingleton<MemberList>();
         services.AddSingleton<DealtKeys>();
+        services.AddSingleton<KeyTotals>();
+        services.AddSingleton<TotalsPreview>();
         services.AddSingleton<SessionInstruments>();
         services.AddSingleton<SessionCoordination>();
         services.AddSingleton<TrustDocuments>();

@@ -1,6 +1,6 @@
 namespace VaultGrid.Client.Grains;
 
-/// <content>How safe the keys are, and their freezes.</content>
+/// <content>How safe the keys are, their freezes and their totals.</content>
 public sealed partial class GrainVaultGrid
 {
     private IFreezeBridgeGrain Freezes => _grains.GetGrain<IFreezeBridgeGrain>(IGridGrain.Key);
@@ -43,5 +43,19 @@ public sealed partial class GrainVaultGrid
                     all.Keys.Where(key => query.Name is null || key.KeyId == query.Name).Select(Mapping.ToStatus).Where(sees),
                     query
                 )
+        );
+
+    /// <inheritdoc/>
+    public Task<Outcome<Page<KeyLimitsStatus>>> ListKeyLimitsAsync(KeyLimitsQuery query, CancellationToken cancellationToken) =>
+        ListKeyLimitsAsync(query, sees: _ => true, cancellationToken);
+
+    internal Task<Outcome<Page<KeyLimitsStatus>>> ListKeyLimitsAsync(
+        KeyLimitsQuery query,
+        Func<KeyLimitsStatus, bool> sees,
+        CancellationToken cancellationToken
+    ) =>
+        GrainDoor.AskAsync<KeyLimitsReport, Page<KeyLimitsStatus>>(
+            () => Grid.ListKeyLimitsAsync(query.Key, cancellationToken),
+            all => Mapping.ToPage(all.Keys.Select(LimitsMapping.ToStatus).Where(sees), query)
         );
 }

@@ -228,6 +228,12 @@ public interface IVaultGrid
             new Refusal(RefusalCode.InputUnsupported, "this implementation of IVaultGrid doesn't know how safe its keys are")
         );
 
+    /// <summary>For each key with totals that the caller sees: what is spent, what can be paid now, and when more is free.</summary>
+    Task<Outcome<Page<KeyLimitsStatus>>> ListKeyLimitsAsync(KeyLimitsQuery query, CancellationToken cancellationToken) =>
+        Task.FromResult<Outcome<Page<KeyLimitsStatus>>>(
+            new Refusal(RefusalCode.InputUnsupported, "this implementation of IVaultGrid doesn't know what its keys have spent")
+        );
+
     /// <summary>The lists, certificates and collateral that the caller may see, the first to expire first.</summary>
     Task<Outcome<Page<ExpiryStatus>>> ListExpiriesAsync(PageQuery page, CancellationToken cancellationToken) =>
         Task.FromResult<Outcome<Page<ExpiryStatus>>>(

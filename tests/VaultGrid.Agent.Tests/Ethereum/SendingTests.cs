@@ -80,11 +80,11 @@ public sealed class SendingTests(AgentGrid grid)
     public async Task Refused_sends_leave_no_gap(bool inWallet)
     {
         var account = await TestAccount.WithRulesAsync(grid, inWallet, payee =>
-            [$"permit transfer to {payee} each 20 ETH total 6 ETH in 1d fee 0.1 ETH by desk"]
+            [$"permit transfer to {payee} each 20 ETH total 2 ETH in 1d fee 0.1 ETH by desk"]
         );
         await using var agent = await RpcAgent.StartAsync(account);
 
-        // No rule has the first. Only enclaves know that the second is above their part of the total, and no approver can help it.
+        // No rule has the first. The second is above the total, and no approver can help it.
         JsonObject[] refused =
         [
             account.Payment(1, ("to", TestAccount.NewAddress().ToString())),

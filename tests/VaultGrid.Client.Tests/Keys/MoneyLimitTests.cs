@@ -13,18 +13,17 @@ public sealed class MoneyLimitTests(KeyGrid grid)
 
     private ulong _nonce;
 
-    // Each enclave's part is 300 USD of the cluster key's total, and 450 USD of the shared key's.
     [Theory]
-    [InlineData(false, 6)]
-    [InlineData(true, 3)]
-    public async Task Coins_use_up_the_total_of_tokens_too(bool isShared, int payments)
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Coins_use_up_the_total_of_tokens_too(bool isShared)
     {
         var policy = PolicyOf(isShared ? "priced-shares" : "priced-copies");
         var reference = isShared ? await grid.ShareAsync(policy, KeyKind.Ecdsa) : await grid.CopyAsync(policy);
         var key = await grid.Desk.OpenAsync(reference, Cancel).Must();
 
-        for (var payment = 0; payment < payments; payment++)
-            await PayAsync(key, milliether: 140).Must();
+        for (var payment = 0; payment < 3; payment++)
+            await PayAsync(key, milliether: 280).Must();
 
         Refused(RefusalCode.PolicyRules, await PayAsync(key, tokens: 140));
         await PayAsync(key, tokens: 10).Must();
@@ -35,14 +34,14 @@ public sealed class MoneyLimitTests(KeyGrid grid)
     {
         var reference = await grid.CopyAsync(PolicyOf("repriced"));
         var key = await grid.Desk.OpenAsync(reference, Cancel).Must();
-        for (var node = 0; node < 3; node++)
+        for (var payment = 0; payment < 3; payment++)
             await PayAsync(key, milliether: 250).Must();
 
         await grid.ChangePolicyAsync(reference, policy => policy with { Rules = RulesAt(500) });
 
         key = await grid.Desk.OpenAsync(reference, Cancel).Must();
-        Refused(RefusalCode.PolicyRules, await PayAsync(key, milliether: 110));
-        await PayAsync(key, milliether: 90).Must();
+        Refused(RefusalCode.PolicyRules, await PayAsync(key, milliether: 310));
+        await PayAsync(key, milliether: 290).Must();
     }
 
     private static PolicyRules RulesAt(int etherPrice) =>

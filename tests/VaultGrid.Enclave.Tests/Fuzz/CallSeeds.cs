@@ -177,6 +177,10 @@ internal sealed class CallSeeds
                 .AskAsync(new BackupShareCall(made.Key, [.. shared.Grid.Admins.Select(admin => new ReadOnlyMemory<byte>(admin.Der))]));
             _ = await shared["2/2"].AskAsync(new DescribeShareCall(made.Key));
             _ = await shared["2/2"].AskAsync(new DescribeHoldingCall(made.Key));
+            var counts = new List<SignedStatement>();
+            foreach (var other in shared.All.Except(["2/2"]))
+                counts.Add(await shared[other].AskAsync(new CountCall(made.Key, [], [], [])));
+            _ = await shared["2/2"].AskAsync(new CountCall(made.Key, [made.Key], [made.Key], counts));
             var vouch = new VouchCall(made.Key, made.Certified.Version.Hash(), HolderSite.PolicyOf(made).Hash());
             var voucher = new PolicyVoucher(made.Certified.Version, vouch.Policy, [await shared["1/1"].AskAsync(vouch)]);
             await shared["2/2"].AskAsync(new LearnVersionCall(made.Certified, made.Evidence, default, []) { Voucher = voucher });

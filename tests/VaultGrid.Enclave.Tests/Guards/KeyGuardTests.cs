@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using VaultGrid.Crypto.Ethereum;
 using VaultGrid.Model.Effects;
 
@@ -92,10 +91,10 @@ public sealed class KeyGuardTests(HolderSite site) : IClassFixture<HolderSite>
         var many = Enumerable
             .Range(0, LimitBook.Capacity)
             .Select(i =>
-                KeyValuePair.Create(Hash256.Sha256(BitConverter.GetBytes(i)), ImmutableArray.Create(new Spent(1, now.AddDays(1))))
+                KeyValuePair.Create(Hash256.Sha256(BitConverter.GetBytes(i)), new KeptTally(default, now.AddDays(1), Tally.Empty))
             );
 
-        using (port.Showing(state => state.With(state.Limits.With(many, now).Value)))
+        using (port.Showing(state => state.With(TallyBook.None.With(many, now).Value)))
             Assert.Contains("at most", port.Ask(key, Ruled.Pay(1, 1), Ruled.People(site.Grid, 2))?.Detail, StringComparison.Ordinal);
         Assert.Null(port.Ask(key, Ruled.Pay(1, 1), Ruled.People(site.Grid, 2)));
     }

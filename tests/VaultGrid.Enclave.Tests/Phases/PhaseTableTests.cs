@@ -19,7 +19,7 @@ public sealed class PhaseTableTests
             },
             {
                 EnclavePhase.Member,
-                "Status Ping DescribeHost Certify AddAuthorities Perform Records RecordsFrom Learn State PeerEvidence AuditSign DescribeKey DeriveAccount Join Release Accept WrapKey SessionKey OpenSession AnnounceRequest StepSession CloseSession ChainKey SealTrust LearnTrusts Chains RetireChain CreateDomain UseDomain RotateDomain RewrapDomains VerifyDomain DescribeThreshold CheckKey AuditHead AuditEntries Attest ClusterHistory Witness Witnesses Reject Rejected Freeze Freezes AuditCheckpoint AuditMerged WalletNotes AppendLedger Ledgers OpenCeremony StepCeremony CeremonyStatus CloseCeremony BindingCeremony SettleCeremony DescribeShare DescribeHolding LearnVersion Vouch BackupShare VerifyBackup Aggregate Evaluate"
+                "Status Ping DescribeHost Certify AddAuthorities Perform Records RecordsFrom Learn State PeerEvidence AuditSign DescribeKey DeriveAccount Join Release Accept WrapKey SessionKey OpenSession AnnounceRequest StepSession CloseSession ChainKey SealTrust LearnTrusts Chains RetireChain CreateDomain UseDomain RotateDomain RewrapDomains VerifyDomain DescribeThreshold CheckKey Count AuditHead AuditEntries Attest ClusterHistory Witness Witnesses Reject Rejected Freeze Freezes AuditCheckpoint AuditMerged WalletNotes AppendLedger Ledgers OpenCeremony StepCeremony CeremonyStatus CloseCeremony BindingCeremony SettleCeremony DescribeShare DescribeHolding LearnVersion Vouch BackupShare VerifyBackup Aggregate Evaluate"
             },
             {
                 EnclavePhase.Held,

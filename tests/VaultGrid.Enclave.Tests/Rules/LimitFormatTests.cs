@@ -3,7 +3,7 @@ using VaultGrid.Crypto.Ethereum;
 
 namespace VaultGrid.Enclave.Tests;
 
-/// <summary>What the store keeps of limits and waiting requests, and the arithmetic of slices.</summary>
+/// <summary>What the store keeps of limits and waiting requests.</summary>
 public sealed class LimitFormatTests
 {
     private static readonly DateTimeOffset Now = DateTimeOffset.FromUnixTimeSeconds(1_800_000_000);
@@ -78,51 +78,39 @@ public sealed class LimitFormatTests
         Assert.Null(Waiting.Since(default));
     }
 
-    /// <summary>
-    /// Whatever is signed and whenever the enclave falls, no window has more than the limit; and what a restart reads is never less than
-    /// what was signed.
-    /// </summary>
-    [Fact, ByChance]
-    public void A_count_that_only_knows_what_the_store_said_allows_no_more_than_the_limit()
+    [Fact]
+    public void Tallies_have_a_stable_encoding_and_read_back()
     {
-        var random = Seeded.New(out var seed);
-        var window = TimeSpan.FromHours(8);
-        for (var run = 0; run < 50; run++)
-        {
-            var (limit, now, stored) = ((ulong)random.Next(1, 5000), Now, ImmutableArray<Spent>.Empty);
-            var count = LimitCount.From(stored, window);
-            var signed = new List<(DateTimeOffset At, ulong Amount)>();
-            for (var i = 0; i < 300; i++)
-            {
-                var amount = (ulong)random.Next(1, 1 + (int)(limit / (ulong)random.Next(1, 40)));
-                if (count.At(now).TryAdd(amount, out var sum) && sum <= limit)
-                {
-                    if (!count.Covers(amount, now))
-                    {
-                        count = count.Draw(amount, limit, now);
-                        stored = count.Stored;
-                        Assert.True(stored.Length <= LimitCount.Kept + 1);
-                        Assert.True(
-                            stored
-                                .Where(spent => spent.Leaves >= now)
-                                .Aggregate(0UL, (all, spent) =>
-                                    all + (spent.Amount.TryToUInt64(out var one) ? one : throw new OverflowException())
-                                ) <= limit,
-                            seed
-                        );
-                    }
+        var kept = new KeptTally(default, Now, Tally.Empty.Add(default, Fading.Of(7, Now)));
+        var bytes = TallyBook.None.With([new(default, kept)], Now).Value.Encode();
 
-                    count = count.Use(amount, now);
-                    signed.Add((now, amount));
-                }
+        var (hash, time) = (new string('0', 64), "000000006b49d200");
+        var expected = $"{time} 00000000 00000001 {hash} {hash} {time} 00000001 {hash} 00000001 0000000107 {time} 00000000 00000000";
+        Assert.Equal([.. "VaultGrid/v1/tallies\0"u8, .. Convert.FromHexString(string.Concat(expected.Split(' ')))], bytes.ToArray());
+        Assert.Equal(bytes, LiveTallies.BookOf(TallyBook.None.Load(StoreLayout.Fresh, bytes.Span, null!).Value).Encode());
+        Assert.Equal(RefusalCode.StoreTampered, TallyBook.None.Load(StoreLayout.Fresh, bytes.Span[..^1], null!).Refusal?.Code);
+    }
 
-                if (random.Next(20) == 0)
-                    count = LimitCount.From(stored, window);
-                now += TimeSpan.FromSeconds(random.Next(0, 1500));
-            }
+    [Fact]
+    public void A_count_with_too_many_steps_is_rounded_up()
+    {
+        var tally = Enumerable
+            .Range(0, 100)
+            .Aggregate(Tally.Empty, (all, second) => all.Add(default, Fading.Of(1, Now.AddSeconds(second))));
+        var statement = new CountStatement(
+            NodeId.Parse("1/1"),
+            default,
+            [],
+            1,
+            Now,
+            [new(default, 100, TimeSpan.FromDays(1), 1, tally)],
+            []
+        );
 
-            Assert.True(Ruled.Holds(signed, window, limit), seed);
-            Assert.NotEmpty(signed);
-        }
+        var read = CountStatement.Parse(statement.ToBytes()).Value.Totals[0].Tally;
+
+        Assert.All(Enumerable.Range(0, 100), second => Assert.True(read.SumAt(Now.AddSeconds(second)) >= (ulong)(100 - second)));
+        Assert.NotNull(CountStatement.Parse((statement with { Signers = 0 }).ToBytes()).Refusal);
+        Assert.NotNull(CountStatement.Parse((statement with { Totals = [statement.Totals[0] with { Parts = 0 }] }).ToBytes()).Refusal);
     }
 }

@@ -1,6 +1,6 @@
 namespace VaultGrid.Enclave.Tests;
 
-/// <summary>Limits over time where several nodes hold copies of a key and none of them asks the others.</summary>
+/// <summary>Limits over time where several nodes hold copies of a key.</summary>
 public sealed class LimitPartTests
 {
     private const ulong Limit = 900;
@@ -20,6 +20,11 @@ public sealed class LimitPartTests
             // What is drawn waits for witnesses, and so does everything that would be signed from it.
             Assert.Null(Ask(cluster, node, key, 200, node));
             Assert.Equal(RefusalCode.WitnessPending, Ask(cluster, node, key, 1, 10 + node)?.Code);
+            var port = new CorePort(cluster.Core(node));
+            Assert.Equal(
+                RefusalCode.WitnessPending,
+                (await port.AskAsync(port.Counting(key), TestContext.Current.CancellationToken)).Refusal?.Code
+            );
             await cluster.CarryAsync(node);
             Assert.Null(Ask(cluster, node, key, 100, 20 + node));
             await cluster.CarryAsync(node);
@@ -62,9 +67,8 @@ public sealed class LimitPartTests
                     || new CorePort(cluster.Core(node)).State.Keys.Find(key).Refusal is not null
                 )
                     continue;
-                if (Ask(cluster, node, key, amount, (round * 4) + node) is null)
+                if (await PayAsync(cluster, node, key, amount, (round * 4) + node, pools: random.Next(4) == 0))
                     signed.Add((cluster.Time.GetUtcNow(), amount));
-                await cluster.CarryAsync(node);
             }
 
             cluster.Time.Advance(TimeSpan.FromMinutes(random.Next(1, 240)));
@@ -92,7 +96,7 @@ public sealed class LimitPartTests
         Assert.Equal(RefusalCode.PolicyRules, Ask(cluster, 0, key, 1, 3)?.Code);
         cluster.Time.Advance(Day);
         Assert.Equal(RefusalCode.PolicyRules, Ask(cluster, 1, key, 1, 2)?.Code);
-        cluster.Time.Advance(LimitPart.News + TimeSpan.FromSeconds(1));
+        cluster.Time.Advance(LimitCircle.News + TimeSpan.FromSeconds(1));
         Assert.Null(Ask(cluster, 1, key, 450, 2));
         Assert.Null(Ask(cluster, 0, key, 450, 4));
     }
@@ -115,8 +119,39 @@ public sealed class LimitPartTests
             );
         await cluster.Nodes[1].CopyKeyAsync(cluster.Nodes[0]);
         Assert.Equal(RefusalCode.PolicyRules, Ask(cluster, 1, key, 1, 1)?.Code);
-        cluster.Time.Advance(Day + TimeSpan.FromSeconds(1));
+        cluster.Time.Advance(LimitTimes.MaxNoted(Day) + TimeSpan.FromSeconds(1));
         Assert.Null(Ask(cluster, 1, key, 450, 1));
+    }
+
+    [Fact]
+    public async Task Nodes_that_have_used_their_parts_pool_the_rest_and_a_removed_node_takes_its_part_along()
+    {
+        using var cluster = new WitnessCluster(3);
+        foreach (var node in cluster.Nodes)
+            await node.CertifyAsync();
+        var record = await MemberAsync(cluster, null, 1, 2, 3);
+        var (key, _) = await KeyAsync(cluster);
+        Assert.True(await PayAsync(cluster, 0, key, 300, 1));
+        Assert.True(await PayAsync(cluster, 2, key, 300, 2));
+
+        await MemberAsync(cluster, record, 1, 2);
+
+        Assert.False(await PayAsync(cluster, 0, key, 301, 3));
+        Assert.True(await PayAsync(cluster, 0, key, 300, 4));
+        Assert.False(await PayAsync(cluster, 1, key, 1, 5));
+    }
+
+    private static async Task<bool> PayAsync(WitnessCluster cluster, int node, Hash256 key, ulong wei, int nonce, bool pools = true)
+    {
+        var refusal = Ask(cluster, node, key, wei, nonce);
+        if (refusal is not null && pools)
+        {
+            await Ruled.PoolAsync(new CorePort(cluster.Core(node)).Counting(key), cluster.Nodes);
+            refusal = Ask(cluster, node, key, wei, nonce);
+        }
+
+        await cluster.CarryAsync(node);
+        return refusal is null;
     }
 
     private static Refusal? Ask(WitnessCluster cluster, int node, Hash256 key, ulong wei, int nonce) =>

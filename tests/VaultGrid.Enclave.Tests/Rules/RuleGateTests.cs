@@ -143,8 +143,42 @@ public sealed class RuleGateTests : IAsyncLifetime
         Restart();
         Assert.NotNull(Port.Ask(key, Ruled.Pay(601, 101), Two));
         Assert.Null(Port.Ask(key, Ruled.Pay(600, 102), Two));
-        _time.Advance(Day + (Day / LimitCount.Slices) + TimeSpan.FromSeconds(1));
+        _time.Advance(Day + (Day / LiveTallies.Slices) + TimeSpan.FromSeconds(1));
         Assert.Null(Port.Ask(key, Ruled.Pay(800, 103), Two));
+    }
+
+    [Fact]
+    public async Task An_orderly_stop_gives_the_slice_back_and_a_large_payment_is_known_again()
+    {
+        var key = await KeyAsync(800);
+        Assert.Null(Port.Ask(key, Ruled.Pay(1, 0), Two));
+        Assert.Null(Port.Ask(key, Ruled.Pay(50, 1), Two));
+
+        Port.Module<CountModule>().Stop();
+        Restart();
+
+        Assert.Null(Port.Ask(key, Ruled.Pay(50, 1), Two));
+        Assert.NotNull(Port.Ask(key, Ruled.Pay(750, 2), Two));
+        Assert.Null(Port.Ask(key, Ruled.Pay(749, 2), Two));
+    }
+
+    [Fact]
+    public async Task What_an_older_release_spent_stays_counted_once()
+    {
+        var key = await KeyAsync(100);
+        var now = Port.Clock.NowInSeconds;
+
+        // The name and the section of 0.4.0.
+        var name = Hash256.Of("limit", new WireWriter().Hash(key).Text("permit transfer with 2 of desk | ETH/18 in 1d").Written);
+        Port.Change(state => state.With(state.Limits.With([new(name, [new Spent(60, now.AddHours(1))])], now).Value));
+        Restart();
+        Assert.Null(Port.Ask(key, Ruled.Pay(20, 1), Two));
+        Restart();
+
+        Assert.NotNull(Port.Ask(key, Ruled.Pay(21, 2), Two));
+        Assert.Null(Port.Ask(key, Ruled.Pay(20, 2), Two));
+        _time.Advance(TimeSpan.FromMinutes(61));
+        Assert.Null(Port.Ask(key, Ruled.Pay(60, 3), Two));
     }
 
     [Fact]
@@ -226,7 +260,7 @@ public sealed class RuleGateTests : IAsyncLifetime
                     throw new IOException("the power is gone");
             };
             Restart();
-            Assert.Equal(RefusalCode.EnclaveFault, Port.Ask(key, Ruled.Pay(20, 1), Two)?.Code);
+            Assert.Equal(RefusalCode.EnclaveFault, Port.Ask(key, Ruled.Pay(20, 10 + (int)step), Two)?.Code);
             _store.Probe = null;
             Restart();
         }

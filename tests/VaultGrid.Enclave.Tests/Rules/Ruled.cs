@@ -75,6 +75,22 @@ internal static class Ruled
             )
             .Refusal;
 
+    /// <summary>The call for a key's totals, and for the wish of the last payment that came without a ticket.</summary>
+    public static CountCall Counting(this CorePort port, Hash256 key) =>
+        new(key, [.. RuleLimits.Of(port.Key(key).Policies.Current.Rules!).Select(limit => TotalCount.NameOf(key, limit))], [default], []);
+
+    /// <summary>Carries statements between the nodes that answer, together with those of liars.</summary>
+    public static async Task PoolAsync(CountCall call, IEnumerable<TestNode> nodes, params SignedStatement[] lies)
+    {
+        var said = new Dictionary<TestNode, SignedStatement>();
+        foreach (var (pass, node) in Enumerable.Range(0, 4).SelectMany(_ => nodes, (pass, node) => (pass, node)))
+        {
+            var others = pass == 0 ? [] : said.Where(one => one.Key != node).Select(one => one.Value).Concat(lies);
+            if ((await node.TryAsync(call with { Others = [.. others] })).Is(out var statement, out _))
+                said[node] = statement;
+        }
+    }
+
     public static PolicyAdmin[] People(TestGrid grid, int count) =>
         [.. grid.Admins.Take(count).Select(admin => PolicyAdmin.Of(admin.Parsed))];
 

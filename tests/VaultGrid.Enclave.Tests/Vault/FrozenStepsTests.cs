@@ -27,14 +27,15 @@ public sealed class FrozenStepsTests
 
     /// <inheritdoc cref="Freeze_format_4"/>
     [Fact(Explicit = true)]
-    public async Task Freeze_format_9()
+    public async Task Freeze_format_10()
     {
         var time = new ManualTime();
         using var store = new TestStore(time);
         var node = store.Start(new TestGrid(time.GetUtcNow().AddDays(-1)) { Now = time.GetUtcNow() });
         var limited = await LargeStoreTests.FillAsync(node);
         Assert.Null(node.Inside.Ask(limited, Ruled.Pay(20, 0), Ruled.People(node.Grid, 2)));
-        await FreezeAsync(store, StoreFormat.Changes);
+        Assert.Null(node.Inside.Ask(limited, Ruled.Pay(20, 1), Ruled.People(node.Grid, 2)));
+        await FreezeAsync(store, StoreFormat.Tallies);
     }
 
     private static async Task FreezeAsync(TestStore store, uint format)

@@ -20,11 +20,13 @@ public sealed class LargeStoreTests
         using var store = new TestStore(time);
         var node = store.Start(grid);
         var limited = await FillAsync(node);
+        Assert.Equal(StoreFormat.Changes, StoreFormat.For(node.Inside.State));
+        Assert.Null(node.Inside.Ask(limited, Ruled.Pay(20, 0), Ruled.People(grid, 2)));
         var file = await File.ReadAllBytesAsync(store.StoreFile, TestContext.Current.CancellationToken);
-        Assert.Equal(StoreFormat.Changes, StoreHeader.Read(file, out _).Value.Format);
+        Assert.Equal(StoreFormat.Tallies, StoreHeader.Read(file, out _).Value.Format);
 
         var (late, policy) = await node.CreateKeyAsync("late");
-        for (var nonce = 0; nonce < 4; nonce++)
+        for (var nonce = 1; nonce < 4; nonce++)
             Assert.Null(node.Inside.Ask(limited, Ruled.Pay(20, nonce), Ruled.People(grid, 2)));
         var before = await node.StatusAsync();
         Assert.Equal(file, await File.ReadAllBytesAsync(store.StoreFile, TestContext.Current.CancellationToken));

@@ -45,9 +45,32 @@ public sealed class CountedPaymentTests
             return await PayAsync(probe++, 0) == first;
         });
         Assert.Equal(second, await PayAsync(nonce: 1, 100));
-        Assert.Equal(second, await PayAsync(nonce: 2, 800));
+        Assert.Equal(first, await PayAsync(nonce: 2, 800));
 
-        async Task<NodeId> PayAsync(ulong nonce, ulong milliether, ulong price = 100)
+        // Only who sees the key learns why it refuses.
+        await site.ChangeRightsAsync([
+            "grant requester to client/desk on cluster 1",
+            "grant file, execute to client/blind on cluster 1",
+            "grant see to client/blind on key 1/other",
+        ]);
+        var tooMuch = RequestFor(nonce: 3, 2001, price: 100);
+        var (told, untold) = (
+            await site.ExecuteAsAsync("client/desk", RequestFor(nonce: 4, 2001, price: 100)),
+            await site.ExecuteAsAsync("client/blind", tooMuch)
+        );
+        Assert.Contains("waiting doesn't help", told.Refusal?.Detail, StringComparison.Ordinal);
+        Assert.EndsWith("do not permit this now", untold.Refusal?.Detail, StringComparison.Ordinal);
+        Assert.False(
+            LimitAdvice.IsIn((await site.As("client/blind").GetRequestAsync(tooMuch.Id, VaultSite.Cancellation)).Value.Refusal?.Detail)
+        );
+        Assert.Empty((await site.As("client/blind").ListKeyLimitsAsync(new() { Key = key }, VaultSite.Cancellation)).Value.Items);
+        var listed = (await site.As("client/desk").ListKeyLimitsAsync(new() { Key = key }, VaultSite.Cancellation)).Value.Items;
+        Assert.InRange(Assert.Single(Assert.Single(listed).Totals).Percent, 75, 82);
+
+        async Task<NodeId> PayAsync(ulong nonce, ulong milliether, ulong price = 100) =>
+            (await site.DoAsync(RequestFor(nonce, milliether, price))).Node!.Value;
+
+        SignRequest RequestFor(ulong nonce, ulong milliether, ulong price)
         {
             var transaction = new Eip1559Transaction
             {
@@ -59,8 +82,7 @@ public sealed class CountedPaymentTests
                 MaxFeePerGas = price,
                 MaxPriorityFeePerGas = 1,
             };
-            var request = site.Admins.Sign(key, policy, new SigningSubject.EthereumTransaction(transaction.EncodeUnsigned()));
-            return (await site.DoAsync(request)).Node!.Value;
+            return site.Admins.Sign(key, policy, new SigningSubject.EthereumTransaction(transaction.EncodeUnsigned()));
         }
     }
 
@@ -79,16 +101,22 @@ public sealed class CountedPaymentTests
         var policy = TestGrid.Policy(first.KeyId, 2, site.Admins.Admins, null, "m/86/1/0/*/*") with
         {
             Algorithms = [SigningAlgorithm.BitcoinTransaction],
-            Rules = RulesOf("bitcoin:regtest/coin BTC 8", "permit transfer total 0.09 BTC in 1d"),
+            Rules = RulesOf("bitcoin:regtest/coin BTC 8", "permit transfer total 0.05 BTC in 1d"),
         };
         var key = (await site.DoAsync(generate with { FirstPolicy = policy.Hash() }, policy.ToUtf8())).Key!.Value;
         var account = (await site.VersionAsync(key)).AccountRoot().Value.Derive(86, 1, 0).Value;
 
-        // Each of the four holders has room for one payment of 0.02 BTC, and two of them sign together.
+        // No holder has room for a payment of 0.02 BTC alone, and each of its inputs has a session.
         for (var time = 0; time < 3; time++)
             (await SpendAsync(0, 1)).EnsureDone();
         (await SpendAsync(2, 3)).EnsureDone();
-        Assert.Equal(RefusalCode.PolicyRules, (await SpendAsync(4, 5)).Code());
+        var refusal = (await SpendAsync(4, 5)).Refusal;
+        Assert.Equal(RefusalCode.PolicyRules, refusal?.Code);
+        Assert.Contains(
+            "0.02 BTC of the total 0.05 BTC in 1d, of which 0.01 BTC can be paid now; waiting helps",
+            refusal!.Detail,
+            StringComparison.Ordinal
+        );
 
         Task<Outcome<RequestStatus>> SpendAsync(params uint[] indexes)
         {

@@ -24,10 +24,10 @@ public sealed class GuardedGridTests(GuardedGridTests.Customers customers) : ICl
 
     [Theory]
     [InlineData("client/stranger", "")]
-    [InlineData("client/nova", "ListRequests ListKeySafety ListExpiries List")]
+    [InlineData("client/nova", "ListRequests ListKeySafety ListKeyLimits ListExpiries List")]
     [InlineData(
         "client/see",
-        "GetCluster GetNode GetRequest ListRequests ListKeys GetKey GetAccount AttestNode GetClusterRecords GetNodeState GetBackups FreezeKey GetFreezes ListKeySafety ListExpiries List Get GetEvidence GetCeremony GetSessionKey"
+        "GetCluster GetNode GetRequest ListRequests ListKeys GetKey GetAccount AttestNode GetClusterRecords GetNodeState GetBackups FreezeKey GetFreezes ListKeySafety ListKeyLimits ListExpiries List Get GetEvidence GetCeremony GetSessionKey"
     )]
     [InlineData("client/file", "GetWrapKey Submit Approve Reject AddComparison")]
     [InlineData("client/execute", "Execute BackupKey Sign Evaluate")]
@@ -72,7 +72,7 @@ public sealed class GuardedGridTests(GuardedGridTests.Customers customers) : ICl
         }
 
         Assert.Equal(
-            "Approve Reject GetRequest ListKeys GetKey AttestNode GetClusterRecords GetNodeState VerifyBackup FreezeKey GetFreezes List Get GetEvidence GetSessionKey ListScreenings AddVerdict",
+            "Approve Reject GetRequest ListKeys GetKey AttestNode GetClusterRecords GetNodeState VerifyBackup FreezeKey GetFreezes ListKeyLimits List Get GetEvidence GetSessionKey ListScreenings AddVerdict",
             await OpenAsync("admin/1", RefusalCode.CallerRefused)
         );
         Assert.Equal("", await OpenAsync("admin/9", RefusalCode.CallerRefused, RefusalCode.RequestUnknown));

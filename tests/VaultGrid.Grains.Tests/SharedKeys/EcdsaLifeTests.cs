@@ -49,7 +49,7 @@ public sealed class EcdsaLifeTests : IAsyncLifetime
     }
 
     [Fact, OnLoop]
-    public async Task Total_outlives_a_refresh_and_a_restart_and_so_does_the_wait_after_a_resharing()
+    public async Task Total_outlives_a_refresh_a_crash_and_a_resharing()
     {
         const ulong Milliether = 1_000_000_000_000_000;
         PolicyRule[] rules = [PolicyRule.Understand("permit transfer total 4 ETH in 1d").Value];
@@ -63,14 +63,14 @@ public sealed class EcdsaLifeTests : IAsyncLifetime
         );
         Assert.Null(await PayAsync(nonce: 0, 850));
 
-        // Each holder may sign for 2 ETH, and two of the three have counted the first payment.
         await RefreshAndRestartAsync();
         Assert.Null(await PayAsync(nonce: 1, 1));
-        Assert.Equal(RefusalCode.PolicyRules, await PayAsync(nonce: 2, 1500));
+        Assert.Null(await PayAsync(nonce: 2, 2100));
 
         _ = await Site.DoAsync(Site.ReshareShared(await Site.VersionAsync(key.Hash), [.. Site.Enclaves.Select(one => one.Node)]));
         await RefreshAndRestartAsync();
-        Assert.Equal(RefusalCode.PolicyRules, await PayAsync(nonce: 3, 1));
+        Assert.Equal(RefusalCode.PolicyRules, await PayAsync(nonce: 3, 1050));
+        Assert.Null(await PayAsync(nonce: 3, 1048));
 
         async Task RefreshAndRestartAsync()
         {

@@ -23,7 +23,7 @@ public sealed class SiteWalletTests(TestSites sites) : IAsyncDisposable
         await PaidAsync(Payee);
         await sites.HealAsync();
 
-        // Two holders have counted it, and the other two have room for one more, whichever sites ask.
+        // The total has room for two more, whichever sites ask.
         var signed = 0;
         foreach (var site in new[] { 3, 4, 1, 2 })
         {
@@ -38,7 +38,7 @@ public sealed class SiteWalletTests(TestSites sites) : IAsyncDisposable
             signed += code is null ? 1 : 0;
         }
 
-        Assert.InRange(signed, 0, 1);
+        Assert.InRange(signed, 0, 2);
     }
 
     [Fact]

@@ -215,14 +215,20 @@ public sealed class BatchTests(WalletSite site) : WalletTests(site)
     [InlineData("copied")]
     [InlineData("dealt")]
     [InlineData("shared")]
-    public async Task What_no_enclaves_part_of_a_total_holds_is_refused_before_approvals(string custody)
+    public async Task What_a_total_does_not_hold_is_refused_before_approvals(string custody)
     {
-        var key = await KeyAsync($"total-{custody}", custody, $"permit transfer total {(custody == "shared" ? 9 : 6)} ETH in 1d");
+        var key = await KeyAsync($"total-{custody}", custody, "permit transfer total 6 ETH in 1d");
         var account = await Site.OpenAsync(opening => opening with { KeyId = key, Path = null });
 
         Assert.Null(await WhyNotAsync(2.9m, 2.9m));
-        Assert.Contains("no enclave's part", await WhyNotAsync(1, 3.1m), StringComparison.Ordinal);
-        Assert.StartsWith("payout 'p2': ", await WhyNotAsync(1.6m, 1.6m, 1.6m), StringComparison.Ordinal);
+        Assert.Contains("too small for this signature", await WhyNotAsync(1, custody == "dealt" ? 3.1m : 6.1m), StringComparison.Ordinal);
+        Assert.StartsWith("payout 'p2': ", await WhyNotAsync(2.1m, 2.1m, 2.1m), StringComparison.Ordinal);
+
+        await account.PayAsync(account.Order("first") with { Amount = "2.9" }, Final);
+        Assert.Null(await WhyNotAsync(2.9m));
+        Assert.Contains("of the total 6 ETH in 1d", await WhyNotAsync(2, 2), StringComparison.Ordinal);
+        var preview = await Site.Wallet.PreviewAsync(account.Name, account.Order("second") with { Amount = "3.2" }, Cancellation);
+        Assert.Contains(custody == "dealt" ? "waiting doesn't help" : "waiting helps", preview.Refusal?.Detail, StringComparison.Ordinal);
 
         async Task<string?> WhyNotAsync(params decimal[] amounts)
         {

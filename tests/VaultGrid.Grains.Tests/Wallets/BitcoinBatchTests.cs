@@ -82,7 +82,7 @@ public sealed class BitcoinBatchTests(WalletSite site) : WalletTests(site)
 
     [Theory]
     [InlineData("each 0.25 BTC", "'each'")]
-    [InlineData("total 0.5 BTC in 1d", "no enclave's part")]
+    [InlineData("total 0.25 BTC in 1d", "too small for this signature")]
     public async Task Limits_bound_the_sum_of_the_one_signature(string limit, string words)
     {
         var rule = PolicyRule.Understand($"permit transfer {limit}").Value;

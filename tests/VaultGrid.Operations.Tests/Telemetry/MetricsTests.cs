@@ -35,8 +35,11 @@ public sealed partial class MetricsTests(WatchedGrid watched)
         var rules = await File.ReadAllTextAsync(Repository.PathOf("silo-config", "prometheus", "alerts.yaml"), Token);
         var named = Metric().Matches(rules).Select(match => match.Value);
 
-        // A counter appears with its first count, and no session of this grid fails. It has no other sites.
-        Assert.Equal(["vaultgrid_site_reachable", "vaultgrid_session_aborts_total"], named.Except(await NamesAfterFirstLooksAsync()));
+        // A counter appears with its first count, and no session of this grid fails. It has no totals and no other sites.
+        Assert.Equal(
+            ["vaultgrid_limits_used", "vaultgrid_site_reachable", "vaultgrid_session_aborts_total"],
+            named.Except(await NamesAfterFirstLooksAsync())
+        );
     }
 
     [Fact]
@@ -113,7 +116,13 @@ public sealed partial class MetricsTests(WatchedGrid watched)
     // The silo's first looks at what expires and at a new key's safety follow by some seconds.
     private async Task<HashSet<string>> NamesAfterFirstLooksAsync()
     {
-        string[] late = ["vaultgrid_expiry_remaining_seconds", "vaultgrid_safety_spare_holders", "vaultgrid_safety_backup_tested", "vaultgrid_safety_freezes"];
+        string[] late =
+        [
+            "vaultgrid_expiry_remaining_seconds",
+            "vaultgrid_safety_spare_holders",
+            "vaultgrid_safety_backup_tested",
+            "vaultgrid_safety_freezes",
+        ];
         await Wait.UntilAsync(
             $"the metrics have {string.Join(", ", late)}",
             async () => !late.Except(Names(await FetchAsync())).Any(),

@@ -216,14 +216,21 @@ internal sealed class MemoryGrid(string authorities) : IVaultGridProvider
         public Task<Outcome<GridHosts>> GetHostsAsync(CancellationToken cancellationToken) =>
             grid.ReplyAsync<GridHosts>(caller, [], cancellationToken);
 
-        public Task<Outcome<KeyFreezes>> FreezeKeyAsync(ClusterId cluster, Hash256 key, FreezeSubmission freeze, CancellationToken cancellationToken) =>
-grid.ReplyAsync<KeyFreezes>(caller, [cluster, key, freeze], cancellationToken);
+        public Task<Outcome<KeyFreezes>> FreezeKeyAsync(
+            ClusterId cluster,
+            Hash256 key,
+            FreezeSubmission freeze,
+            CancellationToken cancellationToken
+        ) => grid.ReplyAsync<KeyFreezes>(caller, [cluster, key, freeze], cancellationToken);
 
-public Task<Outcome<KeyFreezes>> GetFreezesAsync(ClusterId cluster, Hash256 key, CancellationToken cancellationToken) =>
-grid.ReplyAsync<KeyFreezes>(caller, [cluster, key], cancellationToken);
+        public Task<Outcome<KeyFreezes>> GetFreezesAsync(ClusterId cluster, Hash256 key, CancellationToken cancellationToken) =>
+            grid.ReplyAsync<KeyFreezes>(caller, [cluster, key], cancellationToken);
 
-public Task<Outcome<Page<KeySafetyStatus>>> ListKeySafetyAsync(KeySafetyQuery query, CancellationToken cancellationToken) =>
+        public Task<Outcome<Page<KeySafetyStatus>>> ListKeySafetyAsync(KeySafetyQuery query, CancellationToken cancellationToken) =>
             grid.ReplyAsync<Page<KeySafetyStatus>>(caller, [query], cancellationToken);
+
+        public Task<Outcome<Page<KeyLimitsStatus>>> ListKeyLimitsAsync(KeyLimitsQuery query, CancellationToken cancellationToken) =>
+            grid.ReplyAsync<Page<KeyLimitsStatus>>(caller, [query], cancellationToken);
 
         public Task<Outcome<Page<ExpiryStatus>>> ListExpiriesAsync(PageQuery page, CancellationToken cancellationToken) =>
             grid.ReplyAsync<Page<ExpiryStatus>>(caller, [page], cancellationToken);

@@ -41,7 +41,7 @@ public sealed class SolanaSigningTests(WalletGrid grid)
     [Fact]
     public async Task Transactions_count_as_one_payment_only_under_a_proven_nonce()
     {
-        // Each of the three holders lets out half of a total, so together they sign three payments at most.
+        // The total has room for three payments at most.
         await OpenAsync(null, "permit transfer total 3 SOL in 1d fee 0.001 SOL by local");
         var raises = Enumerable.Range(1, 4).Select(priority => Payment with { Nonce = Nonce, Priority = (ulong)priority }).ToList();
 

@@ -41,9 +41,15 @@ internal abstract class KeptKey(Estate estate, KeyPolicy first)
             estate.World.Break(Promise.SamePublicKey, $"{signer} has signed in place of {_publicKey}");
     }
 
-    public async Task ChangePolicyAsync(Site site)
+    public async Task<SignRequest> WriteSigningAsync(Site site, SigningSubject subject)
     {
-        var (request, next) = await WriteChangeAsync(site, first.Quorum);
+        var (policy, holders) = await DescribeAsync(site);
+        return Administrators.For(Admins.Papers.Sign(Key, policy, subject, "m"), holders);
+    }
+
+    public async Task ChangePolicyAsync(Site site, Func<KeyPolicy, KeyPolicy>? change = null)
+    {
+        var (request, next) = await WriteChangeAsync(site, first.Quorum, change);
         estate.Judge.Order.Executing(next);
         await Admins.EnactAsync(site, request, next.ToUtf8());
         await BackUpAsync();
@@ -85,10 +91,14 @@ internal abstract class KeptKey(Estate estate, KeyPolicy first)
 
     protected abstract Task<(KeyPolicy Policy, IReadOnlyList<NodeId> Holders)> DescribeAsync(Site site);
 
-    private async Task<(ChangePolicyRequest Request, KeyPolicy Next)> WriteChangeAsync(Site site, int quorum)
+    private async Task<(ChangePolicyRequest Request, KeyPolicy Next)> WriteChangeAsync(
+        Site site,
+        int quorum,
+        Func<KeyPolicy, KeyPolicy>? change = null
+    )
     {
         var (policy, holders) = await DescribeAsync(site);
-        var next = policy with { Number = policy.Number + 1, Predecessor = policy.Hash(), Quorum = quorum };
+        var next = (change?.Invoke(policy) ?? policy) with { Number = policy.Number + 1, Predecessor = policy.Hash(), Quorum = quorum };
         return (Administrators.For(Admins.Papers.ChangePolicy(Key, policy, next), holders), next);
     }
 }

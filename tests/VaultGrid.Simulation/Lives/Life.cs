@@ -47,6 +47,8 @@ internal sealed class Life
             World.Network.DrawFrom(dice.For("network"));
             var running = World.WatchAsync(() => TakeAsync(step, dice));
             (step.Kind.IsMishap ? _mishaps : _work).Add(running);
+            if (step.Kind.RunsAlone)
+                await running;
         }
 
         await World.SleepAsync(5);

@@ -17,5 +17,8 @@ internal sealed record StepKind(string Name, int Weight, Func<Setup, bool> Fits,
     /// <summary>No seed switches it off.</summary>
     public bool IsInEveryLife { get; init; }
 
+    /// <summary>True where the next step waits for its end.</summary>
+    public bool RunsAlone { get; init; }
+
     public bool IsMishap => StepKinds.Mishaps.Contains(this);
 }

@@ -20,6 +20,16 @@ internal static class StepKinds
         new("refresh", 3, IsShared, (scene, dice) => scene.Shared.RefreshAsync(scene.SomeSite(dice))),
         new("reshare", 2, IsSharedAlone, (scene, dice) => scene.Shared.ReshareAsync(scene.SomeSite(dice), dice)),
         new("restore-key", 1, IsSharedAlone, (scene, dice) => scene.Shared.RestoreAsync(dice)),
+        new("spend-total", 0, SignsEthereumAlone, WholeTotal.PlayAsync) { RunsAlone = true },
+        new(
+            "cheat-total",
+            0,
+            setup => SignsEthereumAlone(setup) && IsShared(setup) && IsOneSite(setup),
+            (scene, dice) => new CheatedTotal(scene, dice).PlayAsync()
+        )
+        {
+            RunsAlone = true,
+        },
         new("pay", 4, HasWallet, (scene, dice) => scene.Withdrawals.PayAsync(dice)) { IsInEveryLife = true },
         new("pay-approved", 4, HasKeyAndWallet, (scene, dice) => scene.Withdrawals.PayWithApprovalsAsync(dice)),
         new("pay-out-of-turn", 2, HasKeyAndWallet, (scene, dice) => scene.Withdrawals.PayOutOfTurnAsync(dice)),
@@ -72,6 +82,8 @@ internal static class StepKinds
     public static bool IsSharedAlone(Setup setup) => IsShared(setup) && !setup.HasWallet;
 
     private static bool Any(Setup setup) => true;
+
+    private static bool SignsEthereumAlone(Setup setup) => setup is { HasWallet: false, Kind: KeyKind.Ecdsa or KeyKind.Bip32 };
 
     private static bool IsOneSite(Setup setup) => setup.Sites == 1;
 

@@ -24,6 +24,7 @@ internal sealed class Liar(Dice dice)
         kind
             is EnclaveCallKind.OpenSession
                 or EnclaveCallKind.StepSession
+                or EnclaveCallKind.Count
                 or EnclaveCallKind.OpenCeremony
                 or EnclaveCallKind.StepCeremony
                 or EnclaveCallKind.CeremonyStatus

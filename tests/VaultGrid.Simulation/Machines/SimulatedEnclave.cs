@@ -50,6 +50,28 @@ internal sealed class SimulatedEnclave(World world, NodeId node, DirectoryInfo d
         Resume();
     }
 
+    /// <summary>kill -TERM.</summary>
+    public void Stop()
+    {
+        _running?.Core.Stop();
+        Kill();
+    }
+
+    /// <summary>What only a compromised enclave does: it goes on without its counts of totals.</summary>
+    public void ForgetCounts()
+    {
+        _ = _running?.Vault.Change<Done>(state => new Step<Done>(state.With(TallyBook.None), default), null);
+        Kill();
+        Start();
+    }
+
+    /// <summary>Likewise: its device key signs any statement.</summary>
+    public SignedStatement Sign(byte[] statement)
+    {
+        var state = _running!.Value.Vault.State;
+        return new(statement, state.Certificate!.Der, state.Identity!.Key!.Sign(statement));
+    }
+
     /// <summary>kill -STOP: calls wait, and act late.</summary>
     public void Pause() => _pause ??= new(TaskCreationOptions.RunContinuationsAsynchronously);
 

@@ -186,6 +186,9 @@ public enum EnclaveCallKind : byte
     /// <summary><see cref="SettleCeremonyCall"/>.</summary>
     SettleCeremony = 74,
 
+    /// <summary><see cref="CountCall"/>.</summary>
+    Count = 75,
+
     /// <summary><see cref="DescribeHostCall"/>.</summary>
     DescribeHost = 80,
 

@@ -49,6 +49,13 @@ internal sealed class RecentlyUsed<TKey, TValue>(long capacity, Func<TValue, lon
         }
     }
 
+    /// <summary>Keeps a value in the place of one that is there.</summary>
+    public void Set(TKey key, TValue value)
+    {
+        lock (_gate)
+            Keep(key, value);
+    }
+
     /// <summary>Forgets everything.</summary>
     public void Clear()
     {

@@ -209,7 +209,7 @@ internal sealed class ApprovedActions(
             Identity = state.Identity.WithoutKey(),
             Moves = state.Moves.Add(new PhaseMove(document.Hash, EnclavePhase.Retired)),
         };
-        next = next.With(HeldChains.Empty).With(LimitBook.None).With(WaitingRequests.None);
+        next = next.With(HeldChains.Empty).With(LimitBook.None).With(TallyBook.None).With(WaitingRequests.None);
         return new Step<Performed>(next, new Performed.Moved(EnclavePhase.Retired), () => destroy(state));
     }
 

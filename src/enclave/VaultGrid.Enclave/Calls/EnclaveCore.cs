@@ -48,6 +48,7 @@ internal sealed class EnclaveCore : IDisposable
             new ProvisioningModule(services, () => sessions.Live, deletion),
             new ActionModule(services, keys, trusts, sessions, ceremonies, shares, deletion),
             keys,
+            new CountModule(services, keys.Limits),
             new DuplicationModule(services),
             trusts,
             new DomainModule(services, trusts),
@@ -122,6 +123,13 @@ internal sealed class EnclaveCore : IDisposable
 
     /// <summary>From now on idle time is used: noise for threshold keys is drawn ahead.</summary>
     public void UseIdleTime() => _filling.Start();
+
+    /// <summary>An orderly stop, after the last call: modules store what a crash would lose.</summary>
+    public void Stop()
+    {
+        foreach (var module in _modules)
+            module.Stop();
+    }
 
     /// <inheritdoc/>
     public void Dispose()

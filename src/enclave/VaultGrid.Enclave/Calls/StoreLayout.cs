@@ -6,7 +6,7 @@ internal static class StoreLayout
     /// <summary>The state of a new enclave, with every section empty. A store is read into it.</summary>
     public static VaultState Fresh { get; } =
         new(
-            versioned: [HeldChains.Empty, LimitBook.None, FreezeBook.None],
+            versioned: [HeldChains.Empty, LimitBook.None, TallyBook.None, FreezeBook.None],
             unversioned: [WitnessBook.None, WaitingRequests.None, RejectedRequests.None, OpenedShares.None]
         );
 }

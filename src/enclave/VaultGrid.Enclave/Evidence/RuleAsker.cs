@@ -22,4 +22,10 @@ internal sealed record RuleAsker(Hash256 Document, ImmutableArray<PolicyAdmin> A
 
     /// <summary>All clients on whose word the key would sign.</summary>
     public IEnumerable<string> Clients => Client is null ? ClearedBy : ClearedBy.Add(Client);
+
+    /// <inheritdoc cref="PaymentWish.Ticket"/>
+    public Hash256 Ticket { get; init; }
+
+    /// <summary>The holders who sign together; it matters only for a shared key.</summary>
+    public ImmutableArray<NodeId> Signers { get; init; } = [];
 }

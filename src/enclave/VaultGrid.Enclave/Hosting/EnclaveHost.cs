@@ -78,7 +78,11 @@ internal static class EnclaveHost
         await stopping.CancelAsync();
         await reporting;
         if (!core.IsBroken)
+        {
             await server.DrainAsync(options.Drain);
+            core.Stop();
+        }
+
         return core.IsBroken ? ExitCodes.Fault : ExitCodes.Done;
     }
 

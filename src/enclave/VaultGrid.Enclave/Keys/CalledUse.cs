@@ -44,7 +44,20 @@ internal sealed class CalledUse(Standing standing, CallGate calls, KeySigner sig
             return refusal;
         if (!rules.Clearances.Add(asker, call.Approvals, key, request: null, () => reading, state).Is(out asker, out refusal))
             return refusal;
-        if (rules.Pass(key, request: null, () => reading, asker, [state.Node], context) is { } unpermitted)
+        if (
+            rules.Pass(
+                key,
+                request: null,
+                () => reading,
+                asker with
+                {
+                    Ticket = Hash256.Sha256(call.Request.Span),
+                },
+                [state.Node],
+                context
+            ) is
+            { } unpermitted
+        )
             return unpermitted;
         var note = new AuditNote(Signed)
         {

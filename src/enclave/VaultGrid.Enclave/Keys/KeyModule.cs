@@ -14,12 +14,8 @@ internal sealed class KeyModule : IEnclaveModule
     public KeyModule(EnclaveServices services)
     {
         var signer = new KeySigner(_nodes);
-        Rules = new RuleGate(
-            new LimitKeeper(services.Clock),
-            signer,
-            new NonceKeeper(services.Clock),
-            new Clearances(services.Clock, services.Certificates)
-        );
+        Limits = new LimitKeeper(services.Clock);
+        Rules = new RuleGate(Limits, signer, new NonceKeeper(services.Clock), new Clearances(services.Clock, services.Certificates));
         Use = new KeyUse(services.Standing, services.Requests, signer, Rules, services.Audits);
         Calls = new CalledUse(services.Standing, services.Calls, signer, Rules);
         Imports = new DealImport(services.Clock, services.Standing, services.Requests, services.Maker);
@@ -38,6 +34,9 @@ internal sealed class KeyModule : IEnclaveModule
 
     /// <summary>Asks policies' rules.</summary>
     public RuleGate Rules { get; }
+
+    /// <summary>Counts their totals.</summary>
+    public LimitKeeper Limits { get; }
 
     /// <summary>Takes parts of dealt keys.</summary>
     public DealImport Imports { get; }

@@ -122,7 +122,7 @@ internal sealed class KeyUse(Standing standing, RequestCheck requests, KeySigner
             && !SigningReader.Read(request.Subject, request.Path, default, policy.Rules.Book).Is(out reading, out refusal)
         )
             return refusal;
-        var asker = new RuleAsker(document.Hash, approvers);
+        var asker = new RuleAsker(document.Hash, approvers) { Ticket = Hash256.Sha256(call.Request.Span) };
         if (!rules.Clearances.Add(asker, call.Approvals, key, document, Reading, context.State).Is(out asker, out refusal))
             return refusal;
         return rules.Pass(key, document, Reading, asker, [context.State.Node], context) is { } unpermitted

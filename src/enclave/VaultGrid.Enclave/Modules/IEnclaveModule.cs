@@ -11,6 +11,9 @@ internal interface IEnclaveModule : IDisposable
     /// <summary>Gives up what has lived too long. On a timer.</summary>
     void Sweep() { }
 
+    /// <summary>Stores what is worth keeping, before an orderly stop.</summary>
+    void Stop() { }
+
     /// <inheritdoc/>
     void IDisposable.Dispose() { }
 }

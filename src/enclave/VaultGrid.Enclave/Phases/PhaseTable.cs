@@ -48,7 +48,7 @@ internal static class PhaseTable
             ) => true,
             (Member, DescribeShare or DescribeHolding or LearnVersion or Vouch or BackupShare or VerifyBackup or Aggregate or Evaluate) =>
                 true,
-            (Member, OpenSession or AnnounceRequest or StepSession or CloseSession or DescribeThreshold or CheckKey) => true,
+            (Member, OpenSession or AnnounceRequest or StepSession or CloseSession or DescribeThreshold or CheckKey or Count) => true,
             (Member, EnclaveCallKind.ChainKey or SealTrust or LearnTrusts or Chains or RetireChain) => true,
             (Member, CreateDomain or UseDomain or RotateDomain or RewrapDomains or VerifyDomain) => true,
             (Held, Certify or AddAuthorities or Perform or Records or RecordsFrom or Learn) => true,

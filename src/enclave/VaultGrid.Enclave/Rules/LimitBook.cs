@@ -5,16 +5,19 @@ using VaultGrid.Model.Rules;
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// What the store knows of limits over time: what this enclave has drawn of each, and since when it has to answer for a key. Part of the
-/// versioned part, so that whoever puts an older store back gets nothing back. Immutable.
+/// Plain sums over time, and since when this enclave can answer for a key. The sums are kept nonces, an isolated node's totals, and the
+/// totals of releases before <see cref="TallyBook"/>. Part of the versioned part, so a store that is put back is noticed. Immutable.
 /// </summary>
 internal sealed class LimitBook : IVersionedSection
 {
     /// <summary>The most limits that are counted at a time.</summary>
     public const int Capacity = 4096;
 
+    /// <summary>The most amounts of one count that are kept apart.</summary>
+    public const int Kept = 32;
+
     // Before what is made with it.
-    private static readonly Comparer<Hash256> ByBytes = Comparer<Hash256>.Create(
+    public static readonly Comparer<Hash256> ByBytes = Comparer<Hash256>.Create(
         (one, other) => one.AsSpan().SequenceCompareTo(other.AsSpan())
     );
 
@@ -25,7 +28,7 @@ internal sealed class LimitBook : IVersionedSection
         DateTimeOffset.UnixEpoch
     );
 
-    private static readonly TimeSpan LongestMemory = RuleTotal.Longest + LimitPart.News + TimeSpan.FromDays(1);
+    private static readonly TimeSpan LongestMemory = RuleTotal.Longest + LimitCircle.News + TimeSpan.FromDays(1);
 
     private readonly ImmutableSortedDictionary<Hash256, ImmutableArray<Spent>> _counts;
     private readonly ImmutableSortedDictionary<Hash256, DateTimeOffset> _since;
@@ -48,7 +51,10 @@ internal sealed class LimitBook : IVersionedSection
     public DateTimeOffset TimeAt(DateTimeOffset now) => now > Latest ? now : Latest;
 
     /// <summary>The name under which a limit of a key is counted.</summary>
-    public static Hash256 NameOf(Hash256 key, RuleLimit limit) => Hash256.Of("limit", new WireWriter().Hash(key).Text(limit.Name).Written);
+    public static Hash256 NameOf(Hash256 key, RuleLimit limit) => TotalCount.NameOf(key, limit);
+
+    /// <summary>The refusal of a book without room.</summary>
+    public static Refusal Full(int room) => new(RefusalCode.PolicyRules, $"an enclave counts at most {room} limits at a time");
 
     /// <summary>What was drawn of a limit.</summary>
     public ImmutableArray<Spent> Of(Hash256 limit) => _counts.TryGetValue(limit, out var drawn) ? drawn : [];
@@ -66,9 +72,7 @@ internal sealed class LimitBook : IVersionedSection
         var counts = _counts
             .RemoveRange(_counts.Where(count => count.Value.All(spent => spent.Leaves < now)).Select(count => count.Key))
             .SetItems(drawn);
-        return counts.Count <= room
-            ? new LimitBook(counts, Known(now), now)
-            : new Refusal(RefusalCode.PolicyRules, $"an enclave counts at most {room} limits at a time");
+        return counts.Count <= room ? new LimitBook(counts, Known(now), now) : Full(room);
     }
 
     /// <summary>
@@ -134,7 +138,7 @@ internal sealed class LimitBook : IVersionedSection
     }
 
     // The names that are gone, and then the entries that are new or different.
-    private static void WriteChange<T>(
+    public static void WriteChange<T>(
         WireWriter writer,
         ImmutableSortedDictionary<Hash256, T> before,
         ImmutableSortedDictionary<Hash256, T> after,
@@ -144,12 +148,12 @@ internal sealed class LimitBook : IVersionedSection
             .List([.. before.Keys.Where(name => !after.ContainsKey(name))], (to, name) => to.Hash(name))
             .List([.. after.Where(entry => !before.Contains(entry))], (to, entry) => write(to.Hash(entry.Key), entry.Value));
 
-    private static IReadOnlyList<Hash256> ReadNames(ref WireReader reader) =>
+    public static IReadOnlyList<Hash256> ReadNames(ref WireReader reader) =>
         reader.List(Capacity + EnclaveLimits.Names, (ref WireReader from) => from.Hash());
 
     private static IReadOnlyList<KeyValuePair<Hash256, ImmutableArray<Spent>>> ReadCounts(ref WireReader reader) =>
         reader.List(Capacity, (ref WireReader from) =>
-            KeyValuePair.Create(from.Hash(), ImmutableArray.CreateRange(from.List(LimitCount.Kept + 1, Read)))
+            KeyValuePair.Create(from.Hash(), ImmutableArray.CreateRange(from.List(Kept + 1, Read)))
         );
 
     private static IReadOnlyList<KeyValuePair<Hash256, DateTimeOffset>> ReadSince(ref WireReader reader) =>

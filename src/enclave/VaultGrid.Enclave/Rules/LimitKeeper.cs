@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using VaultGrid.Model.Effects;
 using VaultGrid.Model.Rules;
 
@@ -6,30 +5,33 @@ namespace VaultGrid.Enclave;
 
 /// <summary>
 /// Counts what this enclave lets out under limits over time, before it signs: parallel requests see each other's amounts, and what is
-/// signed after a failure was counted. Any thread; not under the vault's gate.
+/// signed after a failure was counted. Enclave.Contracts/Totals/SPEC.md has the argument. Any thread; not under the vault's gate.
 /// </summary>
 internal sealed class LimitKeeper(EnclaveClock clock)
 {
-    /// <summary>What the audit log calls a slice that was drawn.</summary>
-    private const string Drawn = "limit.draw";
+    // In nonces and outputs.
+    private const int WishRoom = 8192;
 
     private readonly Lock _gate = new();
-    private readonly Dictionary<Hash256, LimitCount> _counts = [];
+    private readonly LiveTallies _tallies = new();
     private readonly Payments _payments = new();
+    private readonly RecentlyUsed<(Hash256 Key, Hash256 Ticket), Wish> _wishes = new(WishRoom, wish => wish.Spends.Count);
     private DateTimeOffset _latest;
-    private (Hash256 Record, ImmutableArray<MemberSince> All) _memberships = (default, []);
+    private MemberHistory? _members;
 
     /// <summary>Finds permits that have room, and counts what the signature takes of their limits.</summary>
     /// <param name="key">The key.</param>
     /// <param name="reading">What is signed.</param>
     /// <param name="settlement">What the rules say of it.</param>
     /// <param name="claim">Who asks.</param>
+    /// <param name="asker">Its ticket and signers.</param>
     /// <param name="context">The call; its answer waits where a slice is drawn for it.</param>
     public Outcome<RuleVerdict> Reserve(
         VaultKey key,
         SigningReading reading,
         RuleSettlement settlement,
         RuleClaim claim,
+        RuleAsker asker,
         CallContext context
     )
     {
@@ -37,82 +39,119 @@ internal sealed class LimitKeeper(EnclaveClock clock)
         {
             var state = context.State;
             var now = Now(state);
+            claim = claim with { Now = now };
+            var unlimited = settlement.Decide(claim, _ => true);
+            if (unlimited is RuleVerdict.Admitted { Limits.IsEmpty: true })
+                return unlimited;
+
+            var circle = CircleOf(key, state);
             var payment = _payments.Of(key.Hash, reading);
-            var history = History(state);
-            var verdict = settlement.Decide(claim with { Now = now }, use =>
-            {
-                var (name, part) = (LimitBook.NameOf(key.Hash, use.Limit), LimitPart.Of(use.Limit, key, state, history, now));
-                return CountOf(name, use.Limit, state).At(now).TryAdd(payment.Cost(name, use.Amount), out var sum) && sum <= part;
-            });
-            if (verdict is not RuleVerdict.Admitted admitted)
-                return verdict;
+            var bill = new PaymentBill(payment, circle.TabOf(asker.Signers), limit => _tallies.CountOf(limit, circle, state, now), now);
+            var verdict = settlement.Decide(claim, bill.FitsAlone);
+            if (verdict is RuleVerdict.Admitted admitted)
+                return Charge(admitted, bill, circle, now, context);
 
-            // A payment that was charged before costs nothing again, but its slice may still wait for witnesses.
-            var names = admitted.Limits.Select(use => LimitBook.NameOf(key.Hash, use.Limit));
-            if (names.Any(name => context.Coming.Limits.Of(name) != state.Limits.Of(name)))
-                return SealedVault.Waits();
-
-            var taken = admitted
-                .Limits.Select(use => (Name: LimitBook.NameOf(key.Hash, use.Limit), use.Limit, use.Amount))
-                .Select(use => (use.Name, use.Limit, use.Amount, Cost: payment.Cost(use.Name, use.Amount)))
-                .Where(use => !use.Cost.IsZero)
-                .ToList();
-            var drawn = new Dictionary<Hash256, LimitCount>();
-            foreach (var use in taken)
-            {
-                // A slice that waits for witnesses isn't in the state yet: nothing else is signed from it.
-                var count = CountOf(use.Name, use.Limit, state);
-                if (!count.Covers(use.Cost, now) || !state.Limits.Of(use.Name).Contains(count.Slice))
-                    drawn[use.Name] = count.Draw(use.Cost, LimitPart.Of(use.Limit, key, state, history, now), now);
-            }
-
-            if (drawn.Count > 0 && !Draw(key, drawn, now, context).Is(out _, out var refusal))
-                return refusal;
-            foreach (var (name, count) in drawn)
-                _counts[name] = count;
-            foreach (var use in taken)
-            {
-                _counts[use.Name] = _counts[use.Name].Use(use.Cost, now);
-                payment.Charge(use.Name, use.Amount);
-            }
-
-            if (taken.Count > 0)
-                _payments.Keep(payment);
-            return verdict;
+            // A wish that can't be granted still tells the silo which total is short.
+            var pooled = settlement.Decide(claim, bill.FitsPooled);
+            if ((pooled as RuleVerdict.Admitted ?? unlimited as RuleVerdict.Admitted) is { } wanted)
+                _wishes.Set((key.Hash, asker.Ticket), new Wish(payment.Spends, asker.Signers, wanted.Limits, now + LimitTimes.WishLife));
+            return verdict is RuleVerdict.Lacking && pooled is RuleVerdict.Unscreened or RuleVerdict.Waiting ? pooled : verdict;
         }
     }
 
-    private static Outcome<Done> Draw(VaultKey key, Dictionary<Hash256, LimitCount> drawn, DateTimeOffset now, CallContext context) =>
-        context.Change<Done>(
-            state =>
-                state
-                    .Limits.With(drawn.Select(count => KeyValuePair.Create(count.Key, count.Value.Stored)), now)
-                    .Is(out var book, out var full)
-                    ? new Step<Done>(state.With(book), default)
-                    : full,
-            _ => new AuditNote(Drawn) { Key = key.Hash }
-        );
+    /// <summary>States this enclave's counts, after its step with the other holders' statements if there are any.</summary>
+    /// <param name="key">The key.</param>
+    /// <param name="call">Names the totals and wishes.</param>
+    /// <param name="others">Statements that holders of the key have signed.</param>
+    /// <param name="context">The call; its answer waits for the step.</param>
+    public Outcome<CountStatement> State(VaultKey key, CountCall call, IReadOnlyList<CountStatement> others, CallContext context)
+    {
+        lock (_gate)
+        {
+            if (LiveTallies.AwaitWitnesses(call.Totals, context))
+                return SealedVault.Waits();
+            var state = context.State;
+            var now = Now(state);
+            var circle = CircleOf(key, state);
+            var own = Statement();
+            if (others.Count == 0)
+                return own;
+            if (!own.IsCompletedBy(others))
+                return new Refusal(
+                    RefusalCode.SessionMismatch,
+                    "counts are pooled with one statement of each holder, about the same version"
+                );
+            return _tallies
+                .Pool(new PoolingStep(own, others, call.Tickets).Changed, circle, now, context)
+                .Then<CountStatement>(_ => Statement());
 
-    private LimitCount CountOf(Hash256 name, RuleLimit limit, VaultState state) =>
-        _counts.TryGetValue(name, out var count) ? count : _counts[name] = LimitCount.From(state.Limits.Of(name), limit.Window);
+            CountStatement Statement()
+            {
+                var limits = key.Policies.Current.Rules is { } rules ? RuleLimits.Of(rules) : [];
+                var asked = limits.Where(limit => call.Totals.Contains(TotalCount.NameOf(key.Hash, limit)));
+                return new CountStatement(
+                    state.Node,
+                    circle.Name,
+                    circle.Holders,
+                    circle.Signers,
+                    now,
+                    [.. asked.Select(limit => circle.WithLosses(_tallies.CountOf(limit, circle, state, now), now))],
+                    [.. call.Tickets.Select(ticket => WishFor(ticket, circle, state, now)).OfType<PaymentWish>()]
+                );
+            }
+        }
+    }
+
+    /// <summary>Stores the exact counts before the enclave stops. Where that fails, the slices count as after a crash.</summary>
+    public void ReturnSlices(CallContext context)
+    {
+        lock (_gate)
+            _ = _tallies.ReturnSlices(Now(context.State), context);
+    }
+
+    private Outcome<RuleVerdict> Charge(
+        RuleVerdict.Admitted admitted,
+        PaymentBill bill,
+        LimitCircle circle,
+        DateTimeOffset now,
+        CallContext context
+    )
+    {
+        // A payment that was charged before costs nothing again, but its slice may still wait for witnesses.
+        if (LiveTallies.AwaitWitnesses(admitted.Limits.Select(use => TotalCount.NameOf(circle.Key, use.Limit)), context))
+            return SealedVault.Waits();
+        var grown = admitted.Limits.Select(bill.After).Where(one => !one.Cost.IsZero).ToList();
+        if (_tallies.Spend(grown, circle, now, context).Refusal is { } refusal)
+            return refusal;
+        _payments.Keep(bill.Paid(admitted.Limits));
+        return admitted;
+    }
+
+    // Priced now: another part or version of the payment may have been admitted since.
+    private PaymentWish? WishFor(Hash256 ticket, LimitCircle circle, VaultState state, DateTimeOffset now)
+    {
+        if (_wishes.Find((circle.Key, ticket)) is not { } wish || now > wish.Until)
+            return null;
+        var payment = _payments.Of(circle.Key, wish.Spends);
+        var bill = new PaymentBill(payment, circle.TabOf(wish.Signers), limit => _tallies.CountOf(limit, circle, state, now), now);
+        return new PaymentWish(ticket, payment.Name, [.. wish.Uses.Select(use => bill.ChargeOf(use, admitted: wish.Until))]);
+    }
 
     // Never back: what is counted at a time that lies behind would leave too early once the clock is right again.
     private DateTimeOffset Now(VaultState state)
     {
         var now = clock.NowInSeconds;
-        foreach (var known in (DateTimeOffset[])[_latest, state.Limits.Latest])
+        foreach (var known in (DateTimeOffset[])[_latest, state.Limits.Latest, LiveTallies.BookOf(state).Latest])
             now = now > known ? now : known;
         return _latest = now;
     }
 
-    private ImmutableArray<MemberSince> History(VaultState state)
+    private LimitCircle CircleOf(VaultKey key, VaultState state)
     {
-        if (_memberships.Record == state.MembershipHash)
-            return _memberships.All;
-        var all = state
-            .Memberships.Select(record => (record.Time, Nodes: MembershipRecord.Parse(record.Document.Span).Value.Nodes))
-            .Select(record => new MemberSince(record.Time, record.Nodes.Length, record.Nodes.Contains(state.Node.Index)));
-        _memberships = (state.MembershipHash, [.. all]);
-        return _memberships.All;
+        if (_members is null || _members.Newest != state.MembershipHash)
+            _members = new MemberHistory(state);
+        return new LimitCircle(key, state, _members);
     }
+
+    private sealed record Wish(SortedSet<string> Spends, IReadOnlyList<NodeId> Signers, IReadOnlyList<LimitUse> Uses, DateTimeOffset Until);
 }

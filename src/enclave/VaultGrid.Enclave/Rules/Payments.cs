@@ -5,7 +5,7 @@ namespace VaultGrid.Enclave;
 
 /// <summary>
 /// What signatures were charged, by what they use up, so that the same bytes again cost nothing and a replacement costs only what it pays
-/// more. In memory: after a restart both cost the whole.
+/// more. In memory: after a restart only a payment with a tab of its own is known.
 /// One caller at a time.
 /// </summary>
 /// <remarks>
@@ -23,9 +23,11 @@ internal sealed class Payments
     private readonly RecentlyUsed<Hash256, Payment> _known = new(Capacity, payment => payment.Spends.Count);
 
     /// <summary>The payment that a reading is a version of; a new one where there is none.</summary>
-    public Payment Of(Hash256 key, SigningReading reading)
+    public Payment Of(Hash256 key, SigningReading reading) => Of(key, Spends(reading));
+
+    /// <summary>The same by what it uses up.</summary>
+    public Payment Of(Hash256 key, SortedSet<string> spends)
     {
-        var spends = Spends(reading);
         var names = spends.Select(spend => NameOf(First, key, [spend])).Prepend(NameOf(Whole, key, spends));
         return names.Select(_known.Find).FirstOrDefault(known => known?.Spends.IsSubsetOf(spends) == true) ?? new Payment(key, spends);
     }
@@ -35,7 +37,7 @@ internal sealed class Payments
     /// </summary>
     public void Keep(Payment payment)
     {
-        _known.Add(NameOf(Whole, payment.Key, payment.Spends), payment);
+        _known.Add(payment.Name, payment);
         _known.Add(NameOf(First, payment.Key, [payment.Spends.Min!]), payment);
     }
 
@@ -63,6 +65,9 @@ internal sealed class Payments
     internal sealed record Payment(Hash256 Key, SortedSet<string> Spends)
     {
         private readonly Dictionary<Hash256, UInt256> _charged = [];
+
+        /// <summary>The same at every holder that saw the same first version.</summary>
+        public Hash256 Name { get; } = NameOf(Whole, Key, Spends);
 
         /// <summary>What an amount costs of a limit beyond what was charged before.</summary>
         public UInt256 Cost(Hash256 limit, UInt256 amount) =>

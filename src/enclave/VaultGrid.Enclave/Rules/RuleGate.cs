@@ -45,7 +45,8 @@ internal sealed class RuleGate(LimitKeeper limits, KeySigner signer, NonceKeeper
             ? nonces.Keep(key, request, reading(), signers, AskRules, context).Refusal
             : AskRules();
 
-        Refusal? AskRules() => key.Policies.Current.Rules is null ? null : Admit(key, reading(), asker, context).Refusal;
+        Refusal? AskRules() =>
+            key.Policies.Current.Rules is null ? null : Admit(key, reading(), asker with { Signers = [.. signers] }, context).Refusal;
     }
 
     /// <summary>
@@ -59,7 +60,7 @@ internal sealed class RuleGate(LimitKeeper limits, KeySigner signer, NonceKeeper
     /// <param name="context">The call.</param>
     public Outcome<Done> Admit(VaultKey key, SigningReading reading, RuleAsker asker, CallContext context)
     {
-        var ruled = new RuledVaultKey(key, limits, signer, context);
+        var ruled = new RuledVaultKey(key, limits, signer, asker, context);
         var paths = key.Policies.Current.Paths;
 
         // An own payee must be an address from which the key may pay again.

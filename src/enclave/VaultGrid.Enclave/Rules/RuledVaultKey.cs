@@ -4,7 +4,7 @@ using VaultGrid.Model.Rules;
 namespace VaultGrid.Enclave;
 
 /// <summary>A key of the vault as <see cref="RuleGate"/> sees it during one call.</summary>
-internal sealed class RuledVaultKey(VaultKey key, LimitKeeper limits, KeySigner signer, CallContext context) : IRuledKey
+internal sealed class RuledVaultKey(VaultKey key, LimitKeeper limits, KeySigner signer, RuleAsker asker, CallContext context) : IRuledKey
 {
     private const string WaitAction = "request.wait";
 
@@ -19,7 +19,7 @@ internal sealed class RuledVaultKey(VaultKey key, LimitKeeper limits, KeySigner 
     public Outcome<byte[]> SignerAt(DerivationPath path) => signer.SignerAt(key, path);
 
     public Outcome<RuleVerdict> Reserve(SigningReading reading, RuleSettlement settlement, RuleClaim claim) =>
-        limits.Reserve(key, reading, settlement, claim, context);
+        limits.Reserve(key, reading, settlement, claim, asker, context);
 
     public Outcome<Done> BeginWaiting(Hash256 request, Func<WaitingRequests, WaitingRequests> add) =>
         context.Change<Done>(

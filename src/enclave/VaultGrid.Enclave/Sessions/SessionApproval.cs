@@ -100,7 +100,7 @@ internal sealed class SessionApproval(RequestCheck requests, CallGate calls, Rul
             return rejected;
         return rules
             .Clearances.Add(asker, approvals, key, wish.Request?.Document, Meaning, state)
-            .Then<CheckedWish>(cleared => new CheckedWish(wish, reading.Message, Meaning, cleared));
+            .Then<CheckedWish>(cleared => new CheckedWish(wish, reading.Message, Meaning, cleared with { Ticket = wish.Hash }));
 
         // What came without a document was decoded to find its digest.
         SigningReading Meaning() =>

@@ -60,9 +60,10 @@ internal sealed class StoreFiles(string path, StoreSealing sealing, Action<SaveS
     {
         try
         {
-            // A store that has just grown into the Changes format is first written whole, so that its header names that format before a
-            // step uses it.
-            var isNamed = _format >= StoreFormat.Changes || StoreFormat.For(next) < StoreFormat.Changes;
+            // A store that has just grown into the Changes format or a later one is first written whole, so that its header names that
+            // format before a step uses it.
+            var needed = StoreFormat.For(next);
+            var isNamed = _format >= needed || needed < StoreFormat.Changes;
             if (isNamed && HasRoom && StoreStep.TryWrite(_record, disk, next, _format, out var hash))
             {
                 Append();

@@ -4,13 +4,13 @@ namespace VaultGrid.Enclave;
 /// The formats of the sealed store: 1, the first; 2 knows wrap keys, alarms and threshold keys; 3 keeps what is newer in
 /// <see cref="StoreSections"/>; 4 is the same, with <see cref="StoreSteps"/> beside it; 5 allows gaps in keys' policies
 /// (<see cref="PolicyHistory"/>); 6 has membership records that name devices; 7 has several Roots; 8 has a
-/// <see cref="SteadySection"/>; 9 has further kinds of <see cref="StoreStep"/>. A store is written in the oldest that can say what
-/// is in it: since the audit log is marked in it, format 3 from provisioning on.
+/// <see cref="SteadySection"/>; 9 has further kinds of <see cref="StoreStep"/>; 10 has sections for tallies and freezes. A store is
+/// written in the oldest that can say what is in it: since the audit log is marked in it, format 3 from provisioning on.
 /// </summary>
 internal static class StoreFormat
 {
     /// <summary>The newest that this program reads.</summary>
-    public const uint Newest = 9;
+    public const uint Newest = 10;
 
     /// <summary>From which on both parts have sections.</summary>
     public const uint Sections = 3;
@@ -35,12 +35,17 @@ internal static class StoreFormat
     /// <summary>From which on any new key, and the change of a section, may be a step beside the file.</summary>
     public const uint Changes = 9;
 
+    /// <summary>From which on the versioned part has sections past <see cref="StoreSections.Versioned.Steady"/>.</summary>
+    public const uint Tallies = 10;
+
     /// <summary>With fewer keys, a store is written as a whole about as quickly as a step.</summary>
     public const int ManyKeys = 16;
 
     /// <summary>The oldest that can say what is in a state.</summary>
     public static uint For(VaultState state)
     {
+        if (state.Versioned.All.Any(section => section is { Number: > StoreSections.Versioned.Steady, IsEmpty: false }))
+            return Tallies;
         if (state.Keys.Count >= ManyKeys)
             return Changes;
         if (state.Keys.All.Any(SteadySection.Has))

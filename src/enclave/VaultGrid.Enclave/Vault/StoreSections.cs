@@ -38,6 +38,9 @@ internal sealed class StoreSections
         /// <summary><see cref="SteadySection"/>.</summary>
         Steady = 8,
 
+        /// <summary><c>TallyBook</c>, a section of <c>Rules/</c>.</summary>
+        Tallies = 9,
+
         /// <summary><c>FreezeBook</c>, a section of <c>Freezes/</c>.</summary>
         Freezes = 12,
     }

@@ -58,6 +58,10 @@ public interface IGridBridgeGrain : IGrainWithStringKey
     [Alias("key-safety")]
     Task<Answer<KeySafetyReport>> ListKeySafetyAsync(bool fresh, CancellationToken cancellationToken);
 
+    /// <inheritdoc cref="IKeyLimitsGrain.ListAsync"/>
+    [Alias("key-limits")]
+    Task<Answer<KeyLimitsReport>> ListKeyLimitsAsync(Hash256? key, CancellationToken cancellationToken);
+
     /// <inheritdoc cref="IExpiryGrain.ListAsync"/>
     [Alias("expiries")]
     Task<Answer<ExpiryReport>> ListExpiriesAsync(CancellationToken cancellationToken);

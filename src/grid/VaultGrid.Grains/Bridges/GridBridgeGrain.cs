@@ -74,6 +74,9 @@ internal sealed class GridBridgeGrain(
     public Task<Answer<KeySafetyReport>> ListKeySafetyAsync(bool fresh, CancellationToken cancellationToken) =>
         EnterAsync(() => GrainFactory.GetGrain<IKeySafetyGrain>(IGridGrain.Key).ListAsync(fresh, cancellationToken));
 
+    public Task<Answer<KeyLimitsReport>> ListKeyLimitsAsync(Hash256? key, CancellationToken cancellationToken) =>
+        EnterAsync(() => GrainFactory.GetGrain<IKeyLimitsGrain>(IGridGrain.Key).ListAsync(key, cancellationToken));
+
     public Task<Answer<ExpiryReport>> ListExpiriesAsync(CancellationToken cancellationToken) =>
         EnterAsync(() => Expiries.ListAsync(cancellationToken));
 

@@ -6,6 +6,9 @@ namespace VaultGrid.Grains.Clusters;
 /// <summary>Brings a call to the first node of a route that can answer it; a node that can't is passed over.</summary>
 internal sealed class RoutedCall(IGrainFactory grains, ClusterId cluster)
 {
+    /// <summary>The way to each node; null for the plain one.</summary>
+    public Func<NodeId, IEnclavePort>? Reach { get; init; }
+
     private IClusterGrain Cluster => grains.GetGrain<IClusterGrain>(cluster.ToString());
 
     /// <summary>The nodes to try, by the last check; where that knows of none, by what the nodes say now.</summary>
@@ -28,7 +31,7 @@ internal sealed class RoutedCall(IGrainFactory grains, ClusterId cluster)
         Refusal? telling = null;
         foreach (var node in route)
         {
-            var outcome = await grains.Enclave(node).AskAsync(call, cancellationToken);
+            var outcome = await (Reach?.Invoke(node) ?? grains.Enclave(node)).AskAsync(call, cancellationToken);
             if (outcome.Is(out var answer, out var refusal))
                 return new Served<TAnswer>(node, answer);
             if (!IsPassedOver(refusal.Code))

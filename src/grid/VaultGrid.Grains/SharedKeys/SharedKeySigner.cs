@@ -1,5 +1,6 @@
 using VaultGrid.Enclave.Contracts;
 using VaultGrid.Grains.Signing;
+using VaultGrid.Grains.Totals;
 
 namespace VaultGrid.Grains.SharedKeys;
 
@@ -20,6 +21,7 @@ internal sealed class SharedKeySigner(SharedKeyDesk desk, IGrainFactory grains, 
     private readonly NodePenalties _penalties = new(desk.Options.Grudge, desk.Time);
     private readonly HedgingDelay _hedging = new(desk.Options.HedgeAfter, desk.Options.StepTimeout);
     private readonly SessionLoad _load = new(desk.Time);
+    private readonly PoolingLock _pooling = new();
 
     // The holders that haven't been seen with the new version of a key that makes its links again.
     private readonly HashSet<NodeId> _changing = [];
@@ -49,7 +51,13 @@ internal sealed class SharedKeySigner(SharedKeyDesk desk, IGrainFactory grains, 
             group = group with { Presignatures = Presigner };
         }
 
-        var result = await new SessionRunner(desk.Coordination, group, job).RunAsync(cancellationToken);
+        var shortage =
+            IsCounted(key) && job.Purpose == SessionPurpose.Request
+                ? new Shortage(new CountCourier(key.Version.Key, group.Reach), new Hash256(job.Subject.Span), _pooling)
+                : null;
+        var result = await new SessionRunner(desk.Coordination, group, job) { Shortage = shortage }.RunAsync(cancellationToken);
+        if (shortage is not null && result.Outcome.Refusal is { } refusal)
+            result = result with { Outcome = shortage.Explain(refusal, key.Policy.Rules) };
 
         // An audit doesn't show that the key is in use.
         if (job.Purpose == SessionPurpose.Request)

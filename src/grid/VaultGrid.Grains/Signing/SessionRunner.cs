@@ -1,4 +1,5 @@
 using VaultGrid.Enclave.Contracts;
+using VaultGrid.Grains.Totals;
 
 namespace VaultGrid.Grains.Signing;
 
@@ -21,8 +22,14 @@ internal sealed class SessionRunner(SessionCoordination coordination, SigningGro
     private bool _hasRefreshed;
     private bool _isHedging;
 
-    // Tries that only found links missing. They don't count towards the limit: there are only a few for each pair of holders.
-    private int _unlinked;
+    // Tries that only found links or room missing. They don't count towards the limit: each kind has a bound of its own.
+    private int _excused;
+
+    // The signers for whom room was just made. Others would count a small payment a second time.
+    private ImmutableArray<NodeId>? _again;
+
+    /// <summary>Null where the key's holders pool no totals.</summary>
+    public Shortage? Shortage { get; init; }
 
     private TimeProvider Time => coordination.Time;
 
@@ -82,7 +89,7 @@ internal sealed class SessionRunner(SessionCoordination coordination, SigningGro
 
     private async ValueTask<Outcome<Try>> BeginAsync(IExpectedSignature expected, CancellationToken deadline)
     {
-        if (Begun - _unlinked >= group.Limits.Tries)
+        if (Begun - _excused >= group.Limits.Tries)
             return NoSignature;
         var started = Time.GetTimestamp();
 
@@ -90,7 +97,7 @@ internal sealed class SessionRunner(SessionCoordination coordination, SigningGro
         if (Begun == 0 && group.Presignatures is { } pool && await pool.TakeAsync(job, deadline) is { } presignature)
         {
             var resumed = new SessionDrive(coordination, group, presignature.Signers) { Meanwhile = expected.Precompute };
-            return new Try(resumed, resumed.ResumeAsync(presignature, job, deadline), started);
+            return new Try(resumed, DriveAsync(resumed, () => resumed.ResumeAsync(presignature, job, deadline)), started);
         }
 
         if (!(await ChooseAsync(deadline)).Is(out var signers, out var refusal))
@@ -103,12 +110,46 @@ internal sealed class SessionRunner(SessionCoordination coordination, SigningGro
         if (_running.Count == 0 && _failures.HasFailed(signers))
             _failures.AddLastResort(signers);
         var drive = new SessionDrive(coordination, group, signers) { Meanwhile = expected.Precompute };
-        return new Try(drive, drive.SignAsync(job, deadline), started);
+        return new Try(drive, DriveAsync(drive, () => drive.SignAsync(job, deadline)), started);
+    }
+
+    private static List<NodeId> ShortOfRoom(SessionDrive drive) =>
+        [.. drive.Failures.Where(failure => Shortage.MayCause(failure.KnownCode())).Select(failure => failure.Node)];
+
+    private Task DriveAsync(SessionDrive drive, Func<Task> run) =>
+        Shortage is null
+            ? run()
+            : Shortage.TryAsync(async () =>
+            {
+                await run();
+                return ShortOfRoom(drive);
+            });
+
+    private async Task<bool> MakeRoomAsync(SessionDrive drive, CancellationToken deadline)
+    {
+        if (Shortage is null)
+            return false;
+        if (await Shortage.MakeRoomAsync(deadline))
+        {
+            _again = drive.Signers;
+            return true;
+        }
+
+        // Asked first again, a holder without room would make its partner count payment after payment in vain.
+        if (Shortage.IsShort && drive.Failures.Length < drive.Signers.Length)
+            ShortOfRoom(drive).ForEach(group.Penalties.Add);
+        return false;
     }
 
     // Once, before giving up, the clusters ask their nodes: some may be back by now.
     private async ValueTask<Outcome<ImmutableArray<NodeId>>> ChooseAsync(CancellationToken deadline)
     {
+        if (_again is { } same)
+        {
+            _again = null;
+            return same;
+        }
+
         var chosen = Choose(await group.Candidates.ListAsync(fresh: false, deadline));
         if (chosen.Refusal is not { Code: RefusalCode.GridUnavailable } || !group.Candidates.TracksHealth || _hasRefreshed)
             return chosen;
@@ -155,10 +196,11 @@ internal sealed class SessionRunner(SessionCoordination coordination, SigningGro
         else
         {
             drive.Abandon();
+            var hasRoomNow = await MakeRoomAsync(drive, deadline);
 
             // A call that was given up says nothing about the nodes that it waited for.
-            if (!deadline.IsCancellationRequested && !coordination.RecordFailure(group, drive, _failures))
-                _unlinked++;
+            if (hasRoomNow || (!deadline.IsCancellationRequested && !coordination.RecordFailure(group, drive, _failures)))
+                _excused++;
         }
 
         _running.Remove(ended);

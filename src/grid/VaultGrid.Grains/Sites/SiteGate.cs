@@ -65,7 +65,7 @@ internal sealed class SiteGate
     private static Hash256? KeyOf(EnclaveMessage message) =>
         (EnclaveCallKind)message.Kind switch
         {
-            EnclaveCallKind.Vouch or EnclaveCallKind.Freeze => SubjectOf(message),
+            EnclaveCallKind.Vouch or EnclaveCallKind.Freeze or EnclaveCallKind.Count => SubjectOf(message),
             EnclaveCallKind.Aggregate when TryOpen(message.Body, AggregateCall.Read, out var call) => call.Plan.Key,
             EnclaveCallKind.Reject when TryOpen(message.Body, RejectCall.Read, out var call) => RequestIn(call.Request)?.ExistingKey(),
             EnclaveCallKind.Evaluate

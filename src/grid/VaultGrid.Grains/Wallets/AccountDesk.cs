@@ -37,6 +37,7 @@ internal sealed partial class AccountDesk
         WalletRequests requests,
         ScreeningDesk screenings,
         MemberList members,
+        TotalsPreview totals,
         AuthoritiesView authorities,
         IDepositStore deposits,
         LedgerKeepers keepers,
@@ -52,7 +53,7 @@ internal sealed partial class AccountDesk
         _time = time;
         _key = ledger.Account.Key;
         _notes = ledger.Account.Parent is null ? keepers.For(ledger, chain, TakeBackAsync) : new ParentsNotes(grains, ledger);
-        _writer = new PaymentWriter(grains, members, authorities, chain, _onChain, ledger, _held, _time);
+        _writer = new PaymentWriter(grains, members, totals, authorities, chain, _onChain, ledger, _held, _time);
         _screening = new PaymentScreening(screenings, _onChain, ledger, _writer, _time);
         _strangerBook = new StrangerBook(strangers, accounts, deposits, ledger);
         var finder = _onChain.FindStrangers(_strangerBook, new AccountPast(grains, ledger, _notes));
@@ -102,9 +103,12 @@ internal sealed partial class AccountDesk
     public async Task<Outcome<Payment>> PreviewAsync(OrderPayment order, CancellationToken cancellationToken)
     {
         await CatchUpAsync();
-        return (await _writer.PrepareAsync(order with { CallerSigns = true }, cancellationToken))
-            .Then(make => make())
-            .Then<Payment>(payment => payment with { Detail = "a preview: nothing was ordered" });
+        var prepared = await _writer.PrepareAsync(order with { CallerSigns = true }, cancellationToken);
+        if (!prepared.Then(make => make()).Is(out var payment, out var refusal))
+            return refusal;
+        if (await _writer.CheckTotalsAsync([payment], order.CallerSigns, order.Caller, cancellationToken) is { } full)
+            return full;
+        return payment with { Detail = "a preview: nothing was ordered" };
     }
 
     public async Task<Outcome<Payment>> OrderAsync(OrderPayment order, CancellationToken cancellationToken)

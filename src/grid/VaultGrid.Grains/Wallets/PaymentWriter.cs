@@ -14,6 +14,7 @@ namespace VaultGrid.Grains.Wallets;
 internal sealed partial class PaymentWriter(
     IGrainFactory grains,
     MemberList members,
+    TotalsPreview totals,
     AuthoritiesView authorities,
     ChainLink chain,
     IChainAccount onChain,
@@ -53,6 +54,20 @@ internal sealed partial class PaymentWriter(
         let transfer = Understand(order)
         where transfer is not null
         select Ordered(order.Id, transfer);
+
+    /// <summary>For a preview: refuses payments that were just written, if a total has no room for them now.</summary>
+    public Task<Refusal?> CheckTotalsAsync(
+        IEnumerable<Payment> payments,
+        bool callerSigns,
+        string caller,
+        CancellationToken cancellationToken
+    )
+    {
+        var terms = _terms!;
+        var transactions = payments.Where(payment => !payment.IsCarried()).Select(payment => payment.Versions[0].Transaction);
+        var readings = transactions.Select(transaction => terms.Explain(onChain.SubjectOf(transaction), transaction).Value);
+        return totals.CheckAsync(terms, readings, callerSigns, caller, cancellationToken);
+    }
 
     private OrderedTerms Ordered(string id, Transfer transfer) => new(id, onChain.TermsOf(transfer), TakesAll: transfer.Amount is null);
 

@@ -19,6 +19,7 @@ internal sealed partial class WalletAccountGrain(
     WalletRequests requests,
     ScreeningDesk screenings,
     MemberList members,
+    TotalsPreview totals,
     AuthoritiesView authorities,
     TimeProvider time,
     ILogger<WalletAccountGrain> logger
@@ -166,6 +167,7 @@ internal sealed partial class WalletAccountGrain(
                 requests,
                 screenings,
                 members,
+                totals,
                 authorities,
                 deposits,
                 keepers,

@@ -59,6 +59,13 @@ internal sealed class Examples(IDictionary<string, IOpenApiSchema> components)
         ["PaymentOrder.purpose"] = null,
         ["PaymentStatus.requestId"] = null,
         ["Payout.asset"] = null,
+        ["TotalRelease.amount"] = "2",
+        ["TotalStatus.available"] = "1",
+        ["TotalStatus.period"] = "1d",
+        ["TotalStatus.permit"] = "permit transfer total 3 ETH in 1d fee 0.01 ETH by payouts",
+        ["TotalStatus.spent"] = "2",
+        ["TotalStatus.total"] = "3",
+        ["TotalStatus.unit"] = "ETH",
     };
 
     public static void AddTo(OpenApiDocument document)

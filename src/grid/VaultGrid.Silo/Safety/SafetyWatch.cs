@@ -3,10 +3,11 @@ using VaultGrid.Grains;
 
 namespace VaultGrid.Silo.Safety;
 
-/// <summary>Has the grid look regularly at the safety of its keys, for the feed and this silo's metrics. A scrape asks nobody.</summary>
+/// <summary>Has the grid look regularly at its keys' safety and totals, for the feed and the metrics. A scrape asks nobody.</summary>
 internal sealed partial class SafetyWatch(
     IGrainFactory grains,
     SafetyInstruments instruments,
+    LimitInstruments limits,
     IOptions<GridGrainOptions> options,
     TimeProvider time,
     ILogger<SafetyWatch> logger
@@ -21,6 +22,8 @@ internal sealed partial class SafetyWatch(
             {
                 if ((await grains.GetGrain<IKeySafetyGrain>(IGridGrain.Key).ListAsync(fresh: false, stoppingToken)).Value is { } report)
                     instruments.OnReport(report);
+                if ((await grains.GetGrain<IKeyLimitsGrain>(IGridGrain.Key).ListAsync(key: null, stoppingToken)).Value is { } totals)
+                    limits.OnReport(totals);
                 isFailing = false;
             }
             catch (Exception fault) when (!stoppingToken.IsCancellationRequested)

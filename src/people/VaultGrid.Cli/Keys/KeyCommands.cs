@@ -44,6 +44,7 @@ internal static class KeyCommands
             new KeyDeleteCommand("delete", "vaultgrid key delete 1/treasury --purpose 'moved to treasury-2' --out delete.json"),
             new KeyAccountsCommand(),
             new KeyXpubCommand(),
+            new KeyLimitsCommand(),
             new KeyPasskeysCommand(),
             new Approvers.KeyEnrolCommand(),
             new KeyAuditCommand()

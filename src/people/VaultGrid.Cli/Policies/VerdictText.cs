@@ -113,10 +113,9 @@ internal static class VerdictText
                     .Table(["effect", "permit"], admitted.Permits.Select(one => (string[])[one.Effect.Text, one.Permit.ToString()]));
                 return limits.Count == 0
                     ? report
-                    : report.Table(
-                        ["takes", "of", "in"],
-                        limits.Select(one => (string[])[one.Takes, one.Of, RuleSpan.Name(one.Limit.Window)])
-                    );
+                    : report
+                        .Table(["takes", "of", "in"], limits.Select(one => (string[])[one.Takes, one.Of, RuleSpan.Name(one.Limit.Window)]))
+                        .Line("if so much is left: 'vaultgrid key limits KEY' shows that");
             case RuleVerdict.Waiting waiting:
                 return Report(
                         "waiting",

@@ -30,6 +30,8 @@ internal static class Hints
                 $"if this CA's key is in the safe, fetch it for this command; if another site or officer has it, 'vaultgrid ca refresh-lists --only' names your own CAs; otherwise {For(code)}",
             RefusalCode.GridUnavailable or RefusalCode.RequestUnknown when Says("(at the home site, ") =>
                 $"--grid with another site's address asks that one; otherwise {For(code)}",
+            RefusalCode.PolicyRules when Model.Rules.LimitAdvice.IsIn(detail) =>
+                "'vaultgrid key limits KEY' shows what is left of each total",
             RefusalCode.GridUnavailable when Says("wallet adopt") => "don't refund the order; docs/strangers.md says how to go on",
             RefusalCode.GridUnavailable when Says("the wallet stands still") || Says("ledger") =>
                 "'vaultgrid wallet status' shows which accounts wait, and docs/restored.md what to do",

@@ -79,7 +79,7 @@ internal sealed class Guard(
         }
 
         var answer = rule is null ? operation.Call(_grid, arguments, cancellationToken) : rule(call, arguments);
-        var outcome = await answer.ConfigureAwait(false);
+        var outcome = await LimitRules.NarrowAsync(call, needs, await answer.ConfigureAwait(false)).ConfigureAwait(false);
         return outcome.Refusal is { } why && access.SeesAll
             ? await sites.NameSiteAsync(why, cancellationToken).ConfigureAwait(false)
             : outcome;

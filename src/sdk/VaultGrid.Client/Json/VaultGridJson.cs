@@ -40,6 +40,7 @@ namespace VaultGrid.Client.Json;
 [JsonSerializable(typeof(AuthorityFile))]
 [JsonSerializable(typeof(AuthoritiesPublished))]
 [JsonSerializable(typeof(Page<KeySafetyStatus>), TypeInfoPropertyName = "KeySafetyPage")]
+[JsonSerializable(typeof(Page<KeyLimitsStatus>), TypeInfoPropertyName = "KeyLimitsPage")]
 [JsonSerializable(typeof(Page<ExpiryStatus>), TypeInfoPropertyName = "ExpiryPage")]
 [JsonSerializable(typeof(CertificateReport))]
 [JsonSerializable(typeof(CertificatesTaken))]

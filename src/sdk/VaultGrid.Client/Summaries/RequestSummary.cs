@@ -111,12 +111,14 @@ public static class RequestSummary
                 Add("new holders", reshare.Holders);
                 AddDevices(reshare.Holders.Nodes, reshare.Devices, Add);
                 Add("replaces version", reshare.Replaces);
+                Add("totals", "go on with what the holders who stay have counted; what only the others know counts no more");
                 break;
             case RepairShareRequest repair:
                 Add("key", repair.Key);
                 Add("holder", repair.Node);
                 Add("its new device key", repair.Device);
                 Add("in place of device key", repair.Replaces);
+                Add("totals", "go on with what the other holders have counted; what only the old device knew counts no more");
                 Add("warning", "the new device key gets the share: approve only if you know it");
                 break;
             case RestoreShareRequest restore:

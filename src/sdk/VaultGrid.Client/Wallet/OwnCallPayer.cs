@@ -85,13 +85,15 @@ public sealed class OwnCallPayer
     }
 
     /// <summary>
-    /// Builds and explains a payment, and orders nothing. Refuses with <c>policy.rules</c> what no permit lets this caller sign. Only
-    /// enclaves know how much of a <c>total</c> is used up.
+    /// Builds and explains a payment, and orders nothing. Refuses with <c>policy.rules</c> what no permit lets this caller sign, and
+    /// what a <c>total</c> has no room for now.
     /// </summary>
     public async Task<Outcome<PaymentStatus>> PreviewAsync(PaymentOrder order, CancellationToken cancellationToken)
     {
         ArgumentNullException.ThrowIfNull(order);
-        var built = await _grid.Wallet.PreviewAsync(_account.Name, order, cancellationToken).ConfigureAwait(false);
+        var built = await _grid
+            .Wallet.PreviewAsync(_account.Name, order with { CallerSigns = true }, cancellationToken)
+            .ConfigureAwait(false);
         if (
             !built.Is(out var payment, out var refusal)
             || !PaymentCheck.Check(_account, payment, order, Tokens).Is(out var asked, out refusal)

@@ -125,7 +125,7 @@ internal sealed class MemoryWatch : IAsyncDisposable
     public async Task<long> CreditedAsync(string address, string? contract = null)
     {
         var credited = (await MovementsAsync(address)).Where(one => one.Finalised is not null && one.Asset.Contract == contract);
-        return long.Parse(Tally.Of(credited).Came.ToString(), System.Globalization.CultureInfo.InvariantCulture);
+        return long.Parse(Grains.Wallets.Tally.Of(credited).Came.ToString(), System.Globalization.CultureInfo.InvariantCulture);
     }
 
     public async Task RecordAsync(Movement final)

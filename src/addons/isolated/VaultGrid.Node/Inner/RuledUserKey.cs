@@ -97,8 +97,14 @@ internal sealed class RuledUserKey(Account account, UserKey key, DateTimeOffset 
     private bool HasRoom(LimitUse use, DateTimeOffset now) =>
         Divisor > 0
         && key.Storage.Allowance.Since + use.Limit.Window < now
-        && LimitCount.From(account.Limits.Of(NameOf(use.Limit)), use.Limit.Window).At(now).TryAdd(Weighed(use), out var sum)
+        && CountedAt(use.Limit, now).TryAdd(Weighed(use), out var sum)
         && sum <= use.Limit.Most;
+
+    private UInt256 CountedAt(RuleLimit limit, DateTimeOffset now) =>
+        account
+            .Limits.Of(NameOf(limit))
+            .Where(spent => spent.Leaves >= now)
+            .Aggregate(UInt256.Zero, (all, spent) => all.TryAdd(spent.Amount, out var sum) ? sum : UInt256.MaxValue);
 
     private UInt256 Weighed(LimitUse use) => use.Amount.TryMultiply(Divisor, out var weighed) ? weighed : UInt256.MaxValue;
 
@@ -115,10 +121,10 @@ internal sealed class RuledUserKey(Account account, UserKey key, DateTimeOffset 
     // What is signed in the same eighth of a window leaves together, so a count stays short however many payments there are.
     private static ImmutableArray<Spent> Counted(ImmutableArray<Spent> before, UInt256 amount, TimeSpan window, DateTimeOffset now)
     {
-        var slice = Math.Max(1, (long)window.TotalSeconds / LimitCount.Slices);
+        var slice = Math.Max(1, (long)window.TotalSeconds / LiveTallies.Slices);
         var leaves = DateTimeOffset.FromUnixTimeSeconds(((now.ToUnixTimeSeconds() / slice) + 1) * slice) + window;
         var counting = before.RemoveAll(spent => spent.Leaves < now);
-        return counting is [.., var last] && (last.Leaves >= leaves || counting.Length >= LimitCount.Kept)
+        return counting is [.., var last] && (last.Leaves >= leaves || counting.Length >= LimitBook.Kept)
             ? counting.SetItem(
                 counting.Length - 1,
                 new Spent(last.Amount.TryAdd(amount, out var sum) ? sum : UInt256.MaxValue, last.Leaves > leaves ? last.Leaves : leaves)

@@ -99,6 +99,8 @@ public sealed class PolicyRules
 
     internal RuleLookups Lookups { get; }
 
+    internal IReadOnlyList<RuleMatcher> Permits => _permits;
+
     /// <summary>The fee ceilings of a permit that limits amounts and names no fee, on the chains that it or its assets name.</summary>
     /// <returns>Empty for a permit with <c>fee</c> or <c>by</c>, for one without limits, and for a forbid.</returns>
     public ImmutableArray<DefaultFeeCeiling> DefaultFeeCeilingsOf(PolicyRule rule)

@@ -7,6 +7,13 @@ public static class RuleLimits
     public static IEnumerable<RuleLimit> Of(PolicyRules rules)
     {
         ArgumentNullException.ThrowIfNull(rules);
-        return rules.Rules.SelectMany(rule => new RuleMatcher(rule, rules.Lookups).Limits).DistinctBy(limit => limit.Name);
+        return rules.Permits.SelectMany(permit => permit.Limits).DistinctBy(limit => limit.Name);
+    }
+
+    /// <summary>The permit that has one of these rules' limits.</summary>
+    public static PolicyRule PermitOf(PolicyRules rules, RuleLimit limit)
+    {
+        ArgumentNullException.ThrowIfNull(rules);
+        return rules.Permits.First(permit => permit.Limits.Contains(limit)).Rule;
     }
 }

@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Security.Cryptography;
-using VaultGrid.Crypto.Ethereum;
 using VaultGrid.Protocols.Sessions;
 using VaultGrid.Protocols.ThresholdEcdsa;
 
@@ -111,17 +110,6 @@ internal sealed class DealtShare : ClusterSecret
 
     /// <inheritdoc/>
     public override Outcome<ExtendedPublicKey> PublicKeyAt(DerivationPath path) => Statement.ExtendedPublicKey.Derive([.. path.Steps]);
-
-    /// <inheritdoc/>
-    public override UInt256 ShareOfLimit(UInt256 limit, int nodes, DateTimeOffset from)
-    {
-        if (nodes == 0)
-            return UInt256.Zero;
-
-        // Divided first, so that nothing overflows: at most t smallest units are lost.
-        var perNode = limit.Divide((ulong)(Statement.Table.Clusters.Count * nodes), out _);
-        return perNode.TryMultiply((ulong)Statement.Table.Threshold, out var part) ? part : UInt256.Zero;
-    }
 
     /// <inheritdoc/>
     public override void Destroy()

@@ -1,5 +1,3 @@
-using VaultGrid.Crypto.Ethereum;
-
 namespace VaultGrid.Enclave;
 
 /// <summary>
@@ -26,12 +24,6 @@ internal abstract class KeyMaterial
     /// <summary>The public key at a path as its verifiers have it, also where it has no extended form.</summary>
     public virtual Outcome<byte[]> SignerAt(DerivationPath path) =>
         PublicKeyAt(path).Then<byte[]>(key => key.PublicKey.Compressed.ToArray());
-
-    /// <summary>This enclave's share of a spending limit. <see cref="LimitPart"/> shows why the shares never add up to more.</summary>
-    /// <param name="limit">The whole limit.</param>
-    /// <param name="nodes">The most nodes that this cluster had in the period; 0 where this node was not always one of them.</param>
-    /// <param name="from">The start of the period.</param>
-    public abstract UInt256 ShareOfLimit(UInt256 limit, int nodes, DateTimeOffset from);
 
     /// <summary>Checks the secret against the key's public side, to find memory that has decayed.</summary>
     /// <returns><c>key.unknown</c> where it was just destroyed; any other refusal says what is broken.</returns>

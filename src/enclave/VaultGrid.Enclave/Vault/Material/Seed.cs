@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using VaultGrid.Crypto.Ethereum;
 
 namespace VaultGrid.Enclave;
 
@@ -48,10 +47,6 @@ internal sealed class Seed : ClusterSecret
                 using (derived)
                     return derived.ToPublic();
             });
-
-    /// <inheritdoc/>
-    public override UInt256 ShareOfLimit(UInt256 limit, int nodes, DateTimeOffset from) =>
-        nodes == 0 ? UInt256.Zero : limit.Divide((ulong)nodes, out _);
 
     /// <inheritdoc/>
     protected override Outcome<Done> Check(SecretBytes stored, KeyEvidence evidence, ClusterId cluster) =>

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using System.Diagnostics;
-using VaultGrid.Crypto.Ethereum;
 using VaultGrid.Crypto.Groups;
 using VaultGrid.Protocols;
 
@@ -70,7 +69,7 @@ internal sealed class Share : KeyMaterial
     public DateTimeOffset Since { get; }
 
     /// <summary>
-    /// Since when these nodes hold its shares, and this device is one of theirs: limits over time are divided among them.
+    /// Since when these nodes hold its shares, and this device is one of theirs: they count its totals together.
     /// </summary>
     public DateTimeOffset SteadySince { get; private init; }
 
@@ -225,10 +224,6 @@ internal sealed class Share : KeyMaterial
         Key.ExtendedPublicKey is null && _kind.Suite() is { } suite
             ? Protocols.Frost.SigningKey.Of(suite, Key).Derive(path.Steps).Then<byte[]>(child => child.Encoded)
             : base.SignerAt(path);
-
-    /// <inheritdoc/>
-    public override UInt256 ShareOfLimit(UInt256 limit, int nodes, DateTimeOffset from) =>
-        SteadySince > from ? UInt256.Zero : limit.Divide((ulong)(Key.Parameters.Parties - Key.Parameters.Faulty), out _);
 
     /// <summary>A node that is no holder has nothing that could be broken; a holder without its share is reported.</summary>
     public override Outcome<Done> Check(KeyEvidence evidence, ClusterId cluster)

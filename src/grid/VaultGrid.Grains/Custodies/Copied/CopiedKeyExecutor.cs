@@ -2,6 +2,8 @@ using VaultGrid.Enclave.Contracts;
 using VaultGrid.Grains.Approvals;
 using VaultGrid.Grains.Clusters;
 using VaultGrid.Grains.Customers;
+using VaultGrid.Grains.Enclaves;
+using VaultGrid.Grains.Totals;
 
 namespace VaultGrid.Grains.Custodies;
 
@@ -14,6 +16,7 @@ internal sealed class CopiedKeyExecutor(
     HolderBook holders,
     NodeRoute routing,
     PolicyView policies,
+    KeyTotals totals,
     UnsharedKeys unshared
 ) : IRequestExecutor
 {
@@ -40,7 +43,7 @@ internal sealed class CopiedKeyExecutor(
     {
         var routes = new RoutedCall(grains, request.Cluster);
         if (request.Keepers is { Nodes: [var keeper] })
-            return await routes.AskAsync([keeper.Node], call, cancellationToken);
+            return await SignCountedAsync(request, [keeper.Node], call, cancellationToken);
         var isCounted = await IsCountedAsync(request, cancellationToken);
         var route = await holders.RouteAsync(grains, request, isCounted, cancellationToken);
         if (route.IsEmpty)
@@ -51,10 +54,26 @@ internal sealed class CopiedKeyExecutor(
         if (!isCounted)
             return await routes.AskAsync(route, call, cancellationToken);
 
-        var outcome = await routes.AskAsync(holders.Signers.Prefer(request, route), call, cancellationToken);
+        var outcome = await SignCountedAsync(request, holders.Signers.Prefer(request, route), call, cancellationToken);
         if (outcome.Is(out var served, out _))
             holders.Signers.Remember(request, served.Node);
         return outcome;
+    }
+
+    private async Task<Outcome<Served<Performed>>> SignCountedAsync(
+        SignRequest request,
+        ImmutableArray<NodeId> route,
+        PerformCall call,
+        CancellationToken cancellationToken
+    )
+    {
+        // Payments need share no lock: one node signs each, and that node notes first.
+        var shortage = new Shortage(new CountCourier(request.Key, totals.Reach), Hash256.Sha256(call.Request.Span), new PoolingLock());
+        var routes = new RoutedCall(grains, request.Cluster) { Reach = node => new PoolingPort(grains.Enclave(node), node, shortage) };
+        var outcome = await routes.AskAsync(route, call, cancellationToken);
+        if (outcome.Refusal is not { } refusal || !shortage.IsShort)
+            return outcome;
+        return shortage.Explain(refusal, (await policies.InForceAsync(grains, request.Key, [request.Cluster], cancellationToken))?.Rules);
     }
 
     // A client's own call names no policy, and is always under rules. A policy that the grid hasn't seen yet may have totals too.

@@ -1,6 +1,7 @@
 using VaultGrid.Grains.Approvals;
 using VaultGrid.Grains.Customers;
 using VaultGrid.Grains.SharedKeys;
+using VaultGrid.Grains.Totals;
 
 namespace VaultGrid.Grains.Custodies;
 
@@ -8,8 +9,13 @@ namespace VaultGrid.Grains.Custodies;
 /// Has approved requests about shared keys carried out, of one cluster or several: a ceremony for what changes shares, a signing session
 /// for a signature, every holder by itself for the rest; a fresh device is taken by every holder and then repaired.
 /// </summary>
-internal sealed class SharedKeyExecutor(IGrainFactory grains, SharedKeyDesk desk, DocumentSigning documents, UnsharedKeys unshared)
-    : IRequestExecutor
+internal sealed class SharedKeyExecutor(
+    IGrainFactory grains,
+    SharedKeyDesk desk,
+    DocumentSigning documents,
+    UnsharedKeys unshared,
+    KeyTotals totals
+) : IRequestExecutor
 {
     public bool NeedsSiteQuorums => true;
 
@@ -34,13 +40,33 @@ internal sealed class SharedKeyExecutor(IGrainFactory grains, SharedKeyDesk desk
 
     public async Task<Attempt> ExecuteAsync(ApprovedRequest approved, CancellationToken cancellationToken)
     {
+        // Before, so that holders who stay know what the others have signed. After, so that new ones know it before anybody is away.
+        if (approved.Request is ReshareKeyRequest reshare)
+            await PoolTotalsAsync(reshare.Key, cancellationToken);
         var allowed = await KeyAllowance.WithinHoldersAsync<Attempt>(
             grains,
             approved.Request,
             async () => await ContendAsync(approved, cancellationToken),
             cancellationToken
         );
-        return allowed.Is(out var attempt, out var refusal) ? attempt : new Attempt(refusal, []);
+        if (!allowed.Is(out var attempt, out var refusal))
+            return new Attempt(refusal, []);
+        if (approved.Request is ReshareKeyRequest or RepairShareRequest && attempt.Outcome.Refusal is null)
+            await PoolTotalsAsync(approved.Request.ExistingKey()!.Value, cancellationToken);
+        return attempt;
+    }
+
+    private async Task PoolTotalsAsync(Hash256 key, CancellationToken cancellationToken)
+    {
+        if (
+            (await GrainOf(key).GetKnownAsync(cancellationToken)).Value is { } known
+            && KeyPolicy.Parse(known.PolicyDocument.Span).Is(out var policy, out _)
+            && policy.Rules is { HasTotals: true } rules
+        )
+        {
+            var holders = EnclaveDocuments.Certified(known.Certified.Span).Value.Version.Holders;
+            await totals.PoolAsync(key, rules, [.. holders.Select(holder => holder.Node)], cancellationToken);
+        }
     }
 
     // Another site may be coordinating the same request, and may win.

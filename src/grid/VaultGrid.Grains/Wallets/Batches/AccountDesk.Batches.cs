@@ -10,6 +10,8 @@ internal sealed partial class AccountDesk
             return refusal;
         if (await _ledger.FindTakenAsync(made.Payouts.Select(payout => payout.Id)) is { } taken)
             return taken;
+        if (await _writer.CheckTotalsAsync(made.Payouts, callerSigns: false, order.Caller, cancellationToken) is { } full)
+            return full;
         return Payouts.Report(made.Batch, made.Payouts.Select(payout => payout with { Detail = "a preview: nothing was ordered" }));
     }
 

@@ -8,7 +8,7 @@ namespace VaultGrid.Grains.Wallets;
 
 /// <summary>
 /// Tries a batch's signatures against the key's limits, as if nothing had been spent and every administrator approved. What fails here
-/// would fail after its approvals. Enclaves' parts are those of docs/policies.md, "Limits over time".
+/// would fail after its approvals. Holders who pool their totals count as one enclave; those of a dealt key have fixed parts.
 /// </summary>
 /// <param name="policy">The key's policy, which has rules.</param>
 /// <param name="enclaves">How many enclaves hold the key.</param>
@@ -25,11 +25,8 @@ internal sealed class LimitRoom(KeyPolicy policy, int enclaves, int signers, Fun
         CancellationToken cancellationToken
     )
     {
-        if (key.Version is { } shared)
-        {
-            var honest = (ulong)(shared.Holders.Count - shared.Faulty);
-            return new LimitRoom(key.Policy, shared.Holders.Count, shared.Faulty + 1, limit => limit.Divide(honest, out _));
-        }
+        if (key.Kind.Custody() != KeyCustody.Dealt)
+            return new LimitRoom(key.Policy, enclaves: 1, signers: 1, limit => limit);
 
         // A cluster of another grid counts as one node, which refuses least.
         var sizes = new List<int>();
@@ -88,10 +85,10 @@ internal sealed class LimitRoom(KeyPolicy policy, int enclaves, int signers, Fun
         {
             RuleLack.Each => "let one signature move less than this ('each'): split the batch",
             RuleLack.Total when unheld is { Limit.IsOnFees: true } =>
-                "have a 'fee-total' whose enclaves' parts don't hold the batch's fees: split it, wait for lower fees, or raise it",
+                "have a 'fee-total' that doesn't hold the batch's fees: split it, wait for lower fees, or raise it",
             RuleLack.Total when unheld is not null && unheld.Amount > partOf(unheld.Limit.Most) =>
-                $"have a 'total' in {unheld.Limit.Symbol} of which no enclave's part holds this signature: pay less at once, or raise it",
-            RuleLack.Total => "have a 'total' whose enclaves' parts the payouts before this one use up: split the batch, or raise it",
+                $"have a 'total' in {unheld.Limit.Symbol} that is too small for this signature: pay less at once, or raise it",
+            RuleLack.Total => "have a 'total' that the payouts before this one use up: split the batch, or raise it",
             _ => "have no permit for this that approvals can satisfy",
         };
 

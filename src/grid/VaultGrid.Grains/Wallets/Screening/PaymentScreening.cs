@@ -98,7 +98,7 @@ internal sealed class PaymentScreening(
     }
 
     // The request history names a forwarded caller "CLIENT via RELAY".
-    private static string NameOf(string caller) =>
+    public static string NameOf(string caller) =>
         CertificateIdentity.Parse(caller.Split(' ')[0]).Is(out var client, out _) ? client.Name : caller;
 
     private ImmutableArray<string> ScreenersOf(Payment payment, PaymentTerms terms, string? caller, ImmutableArray<PolicyAdmin> approvers)

@@ -1,6 +1,7 @@
 import { all, get, optional, post } from '../api.js';
 import { jsonOf } from '../bytes.js';
 import { freezesOf } from '../keys/freezes.js';
+import { totalsCard } from '../keys/totals.js';
 import { askSafety, backupBadge, finding, spareBadge } from '../needs/keys.js';
 import { summary } from '../requests/brief.js';
 import { hash } from '../ui/copy.js';
@@ -97,6 +98,7 @@ async function one(place, name) {
         Created: time(key.created),
       }),
     ),
+    key.state !== 'deleted' && (await totalsCard(key)),
     key.state !== 'deleted' &&
       card('Policy in force', summary(await post('/console/api/policy', { document: key.policyDocument }))),
     key.history &&

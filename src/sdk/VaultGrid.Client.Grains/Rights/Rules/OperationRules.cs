@@ -37,6 +37,7 @@ internal static class OperationRules
         Rule(StatementOperations.GetNodeState, (call, asked) => StatementRules.StateAsync(call, asked.Node, asked.Query)),
         Rule(AuthorityOperations.PublishAuthorities, AuthorityRules.PublishAsync),
         Rule(SafetyOperations.ListKeySafety, SafetyRules.ListAsync),
+        Rule(SafetyOperations.ListKeyLimits, LimitRules.ListAsync),
         Rule(ExpiryOperations.ListExpiries, ExpiryRules.ListAsync),
         Rule(ExpiryOperations.ReportCertificates, ExpiryRules.ReportAsync),
         Rule(ExpiryOperations.GetCertificate, ExpiryRules.GetAsync),

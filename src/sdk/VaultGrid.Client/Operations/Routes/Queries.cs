@@ -96,6 +96,13 @@ internal static class Queries
             (query, text) => Ids.ParseKey(text).Then<SharedKeyQuery>(name => query with { Name = name })
         );
 
+    public static readonly Parameters<KeyLimitsQuery> KeyLimits = Paged(new KeyLimitsQuery())
+        .WithOptional(
+            "key",
+            query => query.Key?.ToString(),
+            (query, text) => Hash256.TryParse(text, out var key) ? query with { Key = key } : Invalid("key is a key hash")
+        );
+
     public static readonly Parameters<KeySafetyQuery> KeySafety = Paged(new KeySafetyQuery())
         .WithOptional(
             "name",

@@ -1,0 +1,97 @@
+using VaultGrid.Crypto.Ethereum;
+using VaultGrid.Enclave.Contracts;
+using VaultGrid.Model.Rules;
+
+namespace VaultGrid.Grains.Totals;
+
+/// <summary>What the holders' statements say of one total, now and as payments leave its period. Pure.</summary>
+internal sealed class TotalView
+{
+    private readonly StatedCounts _stated;
+    private readonly List<(NodeId Node, TotalCount Count)> _counts;
+    private readonly JointCount _settled;
+
+    private TotalView(Hash256 name, RuleLimit limit, PolicyRules rules, StatedCounts stated)
+    {
+        (Name, Limit, Rules, _stated) = (name, limit, rules, stated);
+        _counts = [.. from one in stated.All let count = one.Said.Find(name) where count is not null select (one.Said.Node, count)];
+        _settled = new JointCount([.. _counts.Select(one => one.Count)], Signers, Now).Settled();
+    }
+
+    public Hash256 Name { get; }
+
+    public RuleLimit Limit { get; }
+
+    public PolicyRules Rules { get; }
+
+    public DateTimeOffset Now => _stated.All[0].Said.Time;
+
+    public bool IsDealt => _stated.All[0].Said.Circle == default;
+
+    /// <summary>The holders that have stated no count of it.</summary>
+    public IReadOnlyList<NodeId> Silent =>
+        [.. _stated.Silent.Concat(_stated.All.Select(one => one.Said.Node)).Except(_counts.Select(one => one.Node))];
+
+    /// <summary>The holders that can't answer for the past, and until when.</summary>
+    public IEnumerable<(NodeId Node, DateTimeOffset Until)> Blind =>
+        _counts.Where(one => one.Count.BlindUntil >= Now).Select(one => (one.Node, one.Count.BlindUntil));
+
+    /// <summary>False where fewer have stated it than sign together, so that nothing is known to be available.</summary>
+    public bool HasSigners => (IsDealt ? _counts.DistinctBy(one => one.Node.Cluster).Count() : _counts.Count) >= Signers;
+
+    /// <summary>The limit less what is spent.</summary>
+    public UInt256 Left => Limit.Most.TrySubtract(SpentAt(Now), out var left) ? left : UInt256.Zero;
+
+    /// <summary>The times at which more may be free, in order.</summary>
+    public List<DateTimeOffset> Changes =>
+        field ??= [
+            .. _counts
+                .SelectMany(one => one.Count.Tally.Falls.Concat([one.Count.BlindUntil.AddSeconds(1), one.Count.NewUntil.AddSeconds(1)]))
+                .Where(time => time > Now)
+                .Distinct()
+                .Order(),
+        ];
+
+    private int Signers => _stated.All[0].Said.Signers;
+
+    /// <summary>The totals of these rules that any holder has stated.</summary>
+    public static IEnumerable<TotalView> Of(Hash256 key, PolicyRules rules, StatedCounts stated) =>
+        from limit in RuleLimits.Of(rules)
+        let name = TotalCount.NameOf(key, limit)
+        where stated.All.Any(one => one.Said.Find(name) is not null)
+        select new TotalView(name, limit, rules, stated);
+
+    public UInt256 SpentAt(DateTimeOffset time) =>
+        IsDealt
+            ? _counts.Select(one => one.Count.Tally.SumAt(time)).Aggregate(Sum).Divide((ulong)Signers, out _)
+            : _settled.Counts.Max(count => count.Tally.SumAt(time));
+
+    /// <summary>The most that one signature could take, if the same holders answer and nothing else is paid.</summary>
+    public UInt256 AvailableAt(DateTimeOffset time)
+    {
+        var rooms = IsDealt
+            ? _counts.GroupBy(one => one.Node.Cluster, (_, nodes) => nodes.Max(one => one.Count.RoomAlone(time)))
+            : _counts.Select(one => one.Count.RoomAlone(time));
+        var alone = rooms.OrderDescending().ElementAtOrDefault(Signers - 1);
+        var canPool = _stated.CanPool && Silent.Count == 0 && _settled.Counts.Count(count => count.Admits(time)) >= Signers;
+        return canPool && _settled.Room(time) is { } pooled && pooled > alone ? pooled : alone;
+    }
+
+    /// <summary>When an amount that isn't available now will be; null for never.</summary>
+    public DateTimeOffset? FreeAt(UInt256 amount)
+    {
+        var (low, high) = (0, Changes.Count);
+        while (low < high)
+        {
+            var middle = (low + high) / 2;
+            if (AvailableAt(Changes[middle]) >= amount)
+                high = middle;
+            else
+                low = middle + 1;
+        }
+
+        return low < Changes.Count ? Changes[low] : null;
+    }
+
+    private static UInt256 Sum(UInt256 one, UInt256 other) => one.TryAdd(other, out var sum) ? sum : UInt256.MaxValue;
+}

@@ -1,0 +1,90 @@
+using VaultGrid.Chain.Evm;
+using VaultGrid.Crypto.Ethereum;
+using VaultGrid.Grains.Totals;
+using VaultGrid.Model.Effects;
+using VaultGrid.Model.Rules;
+
+namespace VaultGrid.Grains.Wallets;
+
+/// <summary>Tries the transactions of a preview against what is left of the key's totals.</summary>
+internal sealed class TotalsPreview(IGrainFactory grains, KeyTotals totals, TimeProvider time)
+{
+    /// <summary>The enclaves' refusal, where a total is short and nothing else is lacking.</summary>
+    /// <param name="terms">The account's terms.</param>
+    /// <param name="readings">The transactions, in order.</param>
+    /// <param name="callerSigns">True for an own call. Otherwise approvals are tried, where any permit takes them.</param>
+    /// <param name="caller">Who asks.</param>
+    /// <param name="cancellationToken">Gives up waiting.</param>
+    public async Task<Refusal?> CheckAsync(
+        PaymentTerms terms,
+        IEnumerable<SigningReading> readings,
+        bool callerSigns,
+        string caller,
+        CancellationToken cancellationToken
+    )
+    {
+        if (terms is not { Key: { } key, Rules: { HasTotals: true } rules })
+            return null;
+        var settlements = readings
+            .Select(reading => rules.Judge(reading, terms.Account.Address, key.Policy.Quorum, reading.ClaimedPayee()))
+            .OfType<Judgement.Permitted>()
+            .Select(permitted => permitted.Settlement)
+            .ToList();
+        var claim = ClaimOf(caller: null, key.Policy);
+        if (callerSigns || !IsAdmitted(hasRoom: true))
+            claim = ClaimOf(PaymentScreening.NameOf(caller), key.Policy);
+        if (!IsAdmitted(hasRoom: true) || IsAdmitted(hasRoom: false))
+            return null;
+
+        var views = await totals.ReadAsync(key.Key, rules, await NodesAsync(key, cancellationToken), cancellationToken);
+        var refusal = new Refusal(RefusalCode.PolicyRules, $"the rules of '{key.Policy.KeyId}' do not permit this now");
+        return FirstShort(settlements, claim, views) is { } need ? TotalText.Explain(refusal, [need]) : null;
+
+        bool IsAdmitted(bool hasRoom) => settlements.TrueForAll(one => one.Decide(claim, _ => hasRoom) is RuleVerdict.Admitted);
+    }
+
+    private static (TotalView View, UInt256 Amount)? FirstShort(List<RuleSettlement> settlements, RuleClaim claim, List<TotalView> views)
+    {
+        var known = views
+            .Where(view => view.HasSigners)
+            .ToDictionary(view => view.Limit, view => (View: view, Available: view.AvailableAt(view.Now), view.Left));
+        var taken = new Dictionary<RuleLimit, UInt256>();
+        (TotalView, UInt256)? lacking = null;
+        foreach (var settlement in settlements)
+        {
+            if (settlement.Decide(claim, HasRoom) is not RuleVerdict.Admitted admitted)
+                return lacking;
+            foreach (var use in admitted.Limits)
+                taken[use.Limit] = taken.GetValueOrDefault(use.Limit).Plus(use.Amount);
+        }
+
+        return null;
+
+        bool HasRoom(LimitUse use)
+        {
+            var sum = taken.GetValueOrDefault(use.Limit).Plus(use.Amount);
+            if (!known.TryGetValue(use.Limit, out var total) || (use.Amount <= total.Available && sum <= total.Left))
+                return true;
+            lacking = (total.View, sum);
+            return false;
+        }
+    }
+
+    private RuleClaim ClaimOf(string? caller, KeyPolicy policy) =>
+        new()
+        {
+            Caller = caller,
+            Approvers = caller is null ? policy.Admins : [],
+            ClearedBy = policy.Rules!.Screeners,
+            Now = time.GetUtcNow(),
+            Since = _ => DateTimeOffset.UnixEpoch,
+        };
+
+    private async Task<List<NodeId>> NodesAsync(WalletKey key, CancellationToken cancellationToken)
+    {
+        if (key.Version is { } shared)
+            return [.. shared.Holders.Select(holder => holder.Node)];
+        var attached = await grains.GetGrain<IGridGrain>(IGridGrain.Key).GetNodesAsync(cancellationToken);
+        return [.. key.Clusters.SelectMany(cluster => attached.Of(cluster))];
+    }
+}
