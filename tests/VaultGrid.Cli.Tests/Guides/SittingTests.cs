@@ -64,16 +64,19 @@ public sealed class SittingTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Operator_who_is_connected_opens_no_account_of_a_changed_description()
+    public async Task Operator_who_is_connected_takes_no_step_of_a_changed_description()
     {
         var turn = TurnOf("operator", []);
         turn.Heard.Grid(FoundingOf(turn).Charter);
         turn.Run.Connection = new();
         Write("setup/grid.json", Description.Replace("main", "planted", StringComparison.Ordinal));
         var nodes = new NewNodes(turn, Grid.Nodes);
-        var money = new FirstMoney(turn, Grid, new Joining(turn, Grid, FoundingOf(turn), nodes), nodes);
+        var joining = new Joining(turn, Grid, FoundingOf(turn), nodes);
+        var money = new FirstMoney(turn, Grid, joining, nodes);
+        var other = joining.Operator("any other step", () => false, () => Task.CompletedTask);
 
         AssertDiffers(await Assert.ThrowsAsync<CommandEndedException>(money.Steps().First().DoAsync));
+        AssertDiffers(await Assert.ThrowsAsync<CommandEndedException>(other.DoAsync));
     }
 
     [Fact]

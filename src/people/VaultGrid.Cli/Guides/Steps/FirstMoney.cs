@@ -33,7 +33,7 @@ internal sealed class FirstMoney(Turn turn, GridDescription grid, Joining joinin
         var sweeper = grid.ClientKeys.Append(grid.OperatorKey).Single(client => client.Files == Trial.Sweeper);
         var admins = grid.AdminKeys.Select(admin => admin.Who).ToList();
         yield return Step.Of(sweeper.Who, "sweep the first deposit", () => turn.Folder.IsMarked(Swept, Name), () => SweepAsync(sweeper));
-        yield return Step.Of(Participant.Operator, "order the first payment", () => turn.Folder.IsMarked(Ordered, Name), OrderAsync);
+        yield return joining.Operator("order the first payment", () => turn.Folder.IsMarked(Ordered, Name), OrderAsync);
         yield return new Step("approve the first payment in your browser", admins, HasApprover, Step.AtOnce(StartApprover))
         {
             IsEnough = () => admins.Count(HasApprover) >= grid.Quorum,
@@ -42,16 +42,9 @@ internal sealed class FirstMoney(Turn turn, GridDescription grid, Joining joinin
         yield return Finish.With(turn, "see the first payment become final", nodes, AwaitPaymentAsync, mark: "paid");
     }
 
-    // The description is read anew for each step, and a connection may be an earlier step's.
-    private Task ConnectAsync()
-    {
-        _ = joining.Verified();
-        return joining.ConnectAsync();
-    }
-
     private async Task OpenAsync()
     {
-        await ConnectAsync();
+        await joining.ConnectAsync();
         foreach (var account in grid.Wallet.Accounts)
         {
             string[] key = ["--cluster", $"{grid.Clusters[0]}", "--key", $"{grid.Key}"];
@@ -98,7 +91,6 @@ internal sealed class FirstMoney(Turn turn, GridDescription grid, Joining joinin
 
     private async Task OrderAsync()
     {
-        await ConnectAsync();
         if (!(await SweepsAsync()).Any(sweep => sweep.State == SweepStates.Final))
         {
             turn.Folder.Mark(Swept, "no");
@@ -133,7 +125,7 @@ internal sealed class FirstMoney(Turn turn, GridDescription grid, Joining joinin
 
     private async Task AwaitPaymentAsync()
     {
-        await ConnectAsync();
+        await joining.ConnectAsync();
         var found = await turn.Run.Grid.Wallet.GetPaymentAsync(Account, PaymentId, turn.Run.Cancellation);
         if (found.Refusal?.Code == RefusalCode.ResourceUnknown)
         {

@@ -87,6 +87,8 @@ internal sealed class Joining(Turn turn, GridDescription grid, Founding founding
     /// </summary>
     public async Task ConnectAsync()
     {
+        // The folder is read anew for each step, and the connection may be an earlier step's.
+        _ = Verified();
         if (turn.Run.Connection is not null)
             return;
         ConnectAs(grid.OperatorKey);
