@@ -19,8 +19,8 @@ internal static class PaymentAct
     public static async Task PlayAsync(Stage stage)
     {
         var (narrator, wallet, chain) = (stage.Narrator, stage.Grid.Client.Wallet, stage.Grid.Chain!);
-        narrator.Act("The wallet pays an invoice on a local chain");
-        var account = await stage.Grid.OpenFundedAccountAsync(Stage.Cluster(1), Stage.Treasury, stage.Cancellation);
+        narrator.Act("The wallet pays an invoice on a local chain, from the shared key");
+        var account = await stage.Grid.OpenFundedAccountAsync(Stage.Cluster(1), SharedEcdsaAct.Name, stage.Cancellation);
         var balances = Stage.Must(await wallet.GetBalancesAsync(account.Name, stage.Cancellation), "the balances").Items;
         narrator.Say($"{account.Address} has {string.Join(" and ", balances.Select(balance => $"{balance.Amount} {balance.Asset}"))}");
 

@@ -5,6 +5,8 @@ namespace VaultGrid.Demo;
 /// <summary>An Ethereum key that three nodes generate together: it signs while one of them is dead, and while one cheats.</summary>
 internal static class SharedEcdsaAct
 {
+    public static readonly KeyId Name = KeyId.Parse("shared-ecdsa");
+
     private const int MostSignatures = 20;
 
     private static readonly NodeId First = NodeId.Parse("1/2");
@@ -16,12 +18,7 @@ internal static class SharedEcdsaAct
     {
         var (grid, narrator) = (stage.Grid, stage.Narrator);
         narrator.Act($"An Ethereum key that survives a compromised node: {First}, {Cheat} and {Lost} generate it, and any two sign");
-        var policy = grid.Ceremony.Policy(
-            KeyId.Parse("shared-ecdsa"),
-            Stage.Quorum,
-            [SigningAlgorithm.EthereumTransaction],
-            [GridAct.Pattern("m/44/60/*/0/*")]
-        );
+        var policy = grid.Ceremony.Policy(Name, Stage.Quorum, [SigningAlgorithm.EthereumTransaction], [GridAct.Pattern("m/44/60/*/0/*")]);
         var holders = HolderSet.Of([First, Cheat, Lost], 1).Value;
         var key = await grid.SharedKeys.GenerateAsync(policy, KeyKind.Ecdsa, holders, stage.Cancellation);
 
