@@ -24,7 +24,7 @@ public sealed class InstalledTests(InstalledTests.Clone clone) : IClassFixture<I
         mkdir "$home/payer" && cd "$home/payer"
         dotnet new console >/dev/null && mv "$home/Program.cs" .
         dotnet new nugetconfig >/dev/null && dotnet nuget add source "$FEED" --name ours --configfile nuget.config >/dev/null
-        dotnet add package VaultGrid.Client >/dev/null
+        dotnet add package VaultGrid.Client.Secrets >/dev/null
         dotnet build -v q --nologo -o built
         dotnet built/payer.dll >said &
         payer=$!
@@ -82,9 +82,10 @@ public sealed class InstalledTests(InstalledTests.Clone clone) : IClassFixture<I
         await using (var silo = await ZipFile.OpenReadAsync(Directory.GetFiles(clone.Feed, "vaultgrid-silo.*.nupkg").Single()))
             Assert.Contains(silo.Entries, entry => entry.Name == "vaultgrid-silo.8");
 
-        // The program that the SDK's page shows.
+        // The program that the SDK's page shows. This grid's key is a copied one, whose paths are hardened.
         var page = await File.ReadAllTextAsync(Repository.PathOf("src", "sdk", "VaultGrid.Client", "README.md"));
         page = page[page.IndexOf("## Sign with a key", StringComparison.Ordinal)..];
+        page = page.Replace("m/44/60/0/0/0", "m/44'/60'/0'/0/0", StringComparison.Ordinal);
         var start = page.IndexOf("```csharp\n", StringComparison.Ordinal) + "```csharp\n".Length;
         await File.WriteAllTextAsync(
             Path.Combine(_folder, "Program.cs"),

@@ -10,6 +10,15 @@ internal static partial class SmallGrid
 {
     private static readonly bool IsSoak = Environment.GetEnvironmentVariable("SOAK") == "1";
 
+    private static readonly (string Shared, string Copied)[] Differences =
+    [
+        ("--custody shared --holders 1/1,1/2,1/3", "--cluster 1"),
+        ("key open shares/*", "key open shares --node 1/1"),
+        ("backup verify shares/*", "backup verify shares --node 1/1"),
+        ("offering treasury: shared", "offering treasury: copied"),
+        ("ready  1/1,1/2,1/3", "ready  1/1"),
+    ];
+
     /// <summary>True where the tests have to bring up the grid of docs/development.md for the page.</summary>
     public static bool NeedsSharedKey(Page page) => IsSoak && page.Needs("small") is not null;
 
@@ -17,7 +26,7 @@ internal static partial class SmallGrid
     {
         if (IsSoak || page.Needs("small") is null)
             return page;
-        var text = page.Text.Replace("--custody shared --holders 1/1,1/2,1/3", "--cluster 1", StringComparison.Ordinal);
+        var text = Differences.Aggregate(page.Text, (fitted, each) => fitted.Replace(each.Shared, each.Copied, StringComparison.Ordinal));
         text = GridUp().Replace(text, "$1--nodes 1");
         return page with { Text = Account().Replace(text, "m/$1'/$2'/$3'") };
     }
