@@ -85,11 +85,27 @@ public sealed class ApproverTests(LyingGrid grid, RunningApprover approver) : Ly
     public async Task Freeze_that_the_relay_keeps_back_is_not_said_to_hold()
     {
         var key = (await Real.Client.GetKeyAsync(new ClusterId(1), KeyId.Parse("treasury"), Cancel)).Value.Key;
-        Relay.Answer("POST /clusters/1/freezes/*", RelayAnswer.Of(new JsonObject { ["items"] = new JsonArray() }));
+        KeepFreezesBack();
 
         var receipts = await approver.CallAsync($"keys/{key}/freeze", new JsonObject { ["reason"] = "a leak" });
 
         Assert.False((bool?)receipts["stopsSigning"]);
+    }
+
+    [Fact]
+    public async Task Key_that_cannot_be_verified_takes_a_freeze_and_a_rejection_but_no_approval()
+    {
+        var request = await Real.FileInvoiceAsync();
+        Relay.Change("GET /clusters/1/keys/treasury", told => told["policy"] = request.Hash.ToString());
+        var freezes = KeepFreezesBack();
+        await ReadAsync(request);
+
+        var receipts = await approver.CallAsync($"keys/{request.Request.ExistingKey()}/freeze", new JsonObject { ["reason"] = "a leak" });
+
+        Assert.False((bool?)receipts["stopsSigning"]);
+        Assert.Single(freezes);
+        Assert.Equal("state.conflict", await RefusalAsync(request));
+        Assert.Null(await RefusalAsync(request, "reject"));
     }
 
     [Fact]
@@ -108,7 +124,71 @@ public sealed class ApproverTests(LyingGrid grid, RunningApprover approver) : Ly
     [Fact]
     public Task Approver_does_not_start_without_pins() => User.FailAsync("unset VAULTGRID_PINS; vaultgrid approver", "that takes pins");
 
+    [Fact]
+    public async Task Approver_stops_when_its_hours_are_over()
+    {
+        const string Own = "--admin-cert \"$C/admin-1.pem\" --admin-key \"$C/admin-1.key\" --admin-passphrase-file \"$C/passphrase\"";
+
+        var run = await User.RunAsync($"vaultgrid approver {Own} --port 0 --no-browser --hours 0 2>&1");
+
+        Assert.Contains("hours are over", run.Output, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Forms_remove_a_payee_change_a_price_and_freeze_one_client()
+    {
+        const string Payee = "0x8617E340B3D01FA5F11F306F4090FD50E238070D";
+        var rules = $"""
+            token eip155:1/coin ETH 18
+            price ETH 3000 USD {DateTime.UtcNow:yyyy-MM-dd}
+            list book {Payee}
+            list book 0x976EA74026E726554dB657fA54763abd0C3a0aa9
+            permit transfer to book each 100 USD fee 0.01 ETH by local
+            """;
+        await File.WriteAllTextAsync(User.PathOf("rules.txt"), rules, Cancel);
+        await User.EnactAsync($"vaultgrid key create forms --cluster 1 {GridUser.Admins} --permit \"$C/client.pem\" --rules rules.txt");
+        var key = $"keys/{(await Real.Client.GetKeyAsync(new ClusterId(1), KeyId.Parse("forms"), Cancel)).Value.Key}";
+        var freezes = KeepFreezesBack();
+
+        var removal = await ChangesAsync("remove-payee", new() { ["address"] = Payee });
+        var price = await ChangesAsync(
+            "price",
+            new()
+            {
+                ["symbol"] = "ETH",
+                ["price"] = "2900.5",
+                ["currency"] = "USD",
+            }
+        );
+        var client = (string?)(await approver.CallAsync(key))["clients"]![0];
+        await approver.CallAsync($"{key}/freeze", new() { ["reason"] = "a leak", ["client"] = client });
+
+        Assert.Contains(Payee, removal, StringComparison.Ordinal);
+        Assert.Contains("2900.5 USD", price, StringComparison.Ordinal);
+        Assert.Equal("local", (string?)Assert.Single(freezes)["client"]);
+
+        async Task<string> ChangesAsync(string form, JsonObject typed)
+        {
+            typed["reason"] = "routine";
+            var filed = await approver.CallAsync($"{key}/{form}", typed);
+            var reading = await approver.CallAsync($"requests/{filed["requestId"]}");
+            Assert.True((bool?)reading["isApprovable"]);
+            return reading["changes"]!.ToJsonString();
+        }
+    }
+
     private static JsonObject DecisionOn(RequestDocument request) => new() { ["hash"] = request.Hash.ToString(), ["reason"] = "a test" };
+
+    private List<JsonNode> KeepFreezesBack()
+    {
+        List<JsonNode> kept = [];
+        Relay.On("POST /clusters/1/freezes/*", call =>
+        {
+            kept.Add(call.Json);
+            return Task.FromResult(RelayAnswer.Of(new JsonObject { ["items"] = new JsonArray() }));
+        });
+        return kept;
+    }
 
     private Task<JsonNode> ReadAsync(RequestDocument request) => approver.CallAsync($"requests/{request.Request.Id}");
 

@@ -1,4 +1,5 @@
 using System.Reflection;
+using VaultGrid.Client.Grains;
 using VaultGrid.Client.Operations;
 
 namespace VaultGrid.Grains.Tests;
@@ -103,6 +104,13 @@ public sealed class GuardedGridTests(GuardedGridTests.Customers customers) : ICl
         Assert.Equal(RefusalCode.CallerRefused, (await Site.As("admin/9").SubmitAsync(change, Cancellation)).Code());
         Assert.Empty((await Site.As("admin/9").GetGridAsync(Cancellation)).Value.Clusters);
         Assert.Null((await admin.SubmitAsync(change, Cancellation)).Refusal);
+
+        // A relay that forwards the call limits them, and this one may neither see nor file.
+        var forwarded = new RightsGate(Site.Grains, TestClock.Current).For(
+            new WebhookOwner("vaultgrid://admin/1", "vaultgrid://relay/far", 1)
+        );
+        Assert.Equal(RefusalCode.CallerRefused, (await forwarded.SubmitAsync(change, Cancellation)).Code());
+        Assert.Equal(RefusalCode.CallerRefused, (await forwarded.GetKeyAsync(Acme, policy.KeyId, Cancellation)).Code());
     }
 
     [Fact]

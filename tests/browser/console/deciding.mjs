@@ -106,9 +106,11 @@ step('two approvers release a deposit that the screener has refused', async () =
   await refuseDeposit();
   for (const person of [ada, ben]) {
     assert.equal((await rest(`${ACCOUNT}/deposits`)).items[0].state, 'held');
-    await visit(person);
-    await follow('A deposit of 3 ETH is held');
-    if (person === ada) await inspect('approver-key');
+    await visit(person, person === ada ? '' : `keys/${account.key}`);
+    if (person === ada) {
+      await follow('A deposit of 3 ETH is held');
+      await inspect('approver-key');
+    }
     await click('Release');
     await dialog.getByText(SENDER).waitFor();
     await dialog.getByLabel('Reason').fill('case 17: a namesake');
@@ -147,9 +149,8 @@ step('one approver freezes the key, two approve a payment, and it is paid once t
   await visit(ada);
   await inspectLayout('approver-inbox');
   await follow('Frozen: desk');
-  await inspectLayout('approver-frozen');
   await click('Lift');
-  await enactProposal('the leak is closed', 'approver-lift', /freeze/i);
+  await enactProposal('the leak is closed', 'approver-lift', /the freeze of .+ is lifted/i);
   await until(`${ACCOUNT}/payments/17`, payment => ['included', 'final'].includes(payment.state));
   assert.equal(BigInt(await chain('eth_getBalance', SUPPLIER, 'latest')), 5n * 10n ** 17n);
 });

@@ -31,7 +31,10 @@ step('a stopped watcher needs somebody, and its page says what to do', async () 
   await until(`${ACCOUNT}/watch`, watch => watch.alarm);
   await open('');
   await follow('The watcher of eip155:31337 has stopped');
-  await sees(/vaultgrid wallet watch (desk|treasury) --resume/);
+
+  // The chain's accounts share the watcher, and the link leads to one of them.
+  const [, account] = /wallet\/(\w+)\/deposits/.exec(page.url());
+  await sees(`vaultgrid wallet watch ${account} --resume`);
 });
 
 step('an account that waits for its ledger needs somebody, and its page says why', async () => {

@@ -8,7 +8,7 @@ namespace VaultGrid.Model;
 /// <remarks>It compares the members as they are signed, so a member that a later version adds can't change unseen.</remarks>
 public static class Differences
 {
-    // What ties a document to the earlier ones. OpenRequests and Loosenings put the last three into words.
+    // What ties a document to the earlier ones. OpenRequests tells what is kept, and Loosenings what is lifted.
     private static readonly string[] Links =
     [
         "v",
@@ -16,7 +16,7 @@ public static class Differences
         "predecessor",
         KeptRequests.PoliciesMember,
         KeptRequests.UnnamedMember,
-        "lifts",
+        FreezeLifts.Member,
     ];
 
     private static readonly Dictionary<string, string> Labels = new(StringComparer.Ordinal)

@@ -12,7 +12,7 @@ public sealed class FreezeLifts
     /// <summary>How far one change may raise a round, so that no change can use the numbers up.</summary>
     internal const ulong MaxStep = 1 << 20;
 
-    private const string Member = "lifts";
+    internal const string Member = "lifts";
 
     private readonly ImmutableArray<FreezeMark> _lifted;
 

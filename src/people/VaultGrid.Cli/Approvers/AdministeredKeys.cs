@@ -8,11 +8,15 @@ namespace VaultGrid.Cli.Approvers;
 internal static class AdministeredKeys
 {
     /// <summary>The key that the route names, if its policy lists the caller.</summary>
-    public static async Task<NamedKey> OfRouteAsync(ApproverCall call)
+    public static async Task<NamedKey> OfRouteAsync(ApproverCall call) =>
+        CheckListed(await FindAsync(call.Run, HashOfRoute(call)), call.Person);
+
+    /// <summary>The same on the grid's word alone; null where it lists no such key of the caller.</summary>
+    public static async Task<ClaimedKey?> ClaimedOfRouteAsync(ApproverCall call)
     {
-        if (!Hash256.TryParse(call.Route("key"), out var hash))
-            throw CommandEndedException.Usage("this link has no key's hash");
-        return CheckListed(await FindAsync(call.Run, hash), call.Person);
+        var hash = HashOfRoute(call);
+        var own = await ClaimedAsync(call.Run, policy => policy.Admins.Contains(PolicyAdmin.Of(call.Person)));
+        return own.Find(key => key.Key == hash);
     }
 
     public static NamedKey CheckListed(NamedKey key, RoleCertificate person) =>
@@ -46,17 +50,20 @@ internal static class AdministeredKeys
         [
             .. inUse
                 .Where(key => Lists(key.PolicyDocument))
-                .Select(key => new ClaimedKey(key.Key, key.KeyId) { Cluster = key.Clusters[0] })
+                .Select(key => new ClaimedKey(key.Key, key.KeyId) { Cluster = key.Clusters[0], PolicyDocument = key.PolicyDocument })
                 .Concat(
                     others
                         .Where(key => Lists(key.PolicyDocument))
-                        .Select(key => new ClaimedKey(key.Key, key.KeyId) { Cluster = key.Cluster })
+                        .Select(key => new ClaimedKey(key.Key, key.KeyId) { Cluster = key.Cluster, PolicyDocument = key.PolicyDocument })
                 )
                 .DistinctBy(key => key.Key),
         ];
 
         bool Lists(ReadOnlyMemory<byte> document) => KeyPolicy.Parse(document.Span).Is(out var policy, out _) && isWanted(policy);
     }
+
+    private static Hash256 HashOfRoute(ApproverCall call) =>
+        Hash256.TryParse(call.Route("key"), out var hash) ? hash : throw CommandEndedException.Usage("this link has no key's hash");
 
     private static Task<Outcome<List<KeyStatus>>> OfClusterAsync(Invocation run, ClusterId cluster) =>
         Listing.AllAsync(page => run.Grid.ListKeysAsync(cluster, page, run.Cancellation), new PageQuery());
@@ -74,4 +81,6 @@ internal static class AdministeredKeys
 internal sealed record ClaimedKey(Hash256 Key, KeyId Name)
 {
     public required ClusterId Cluster { get; init; }
+
+    public required ReadOnlyMemory<byte> PolicyDocument { get; init; }
 }

@@ -7,6 +7,7 @@ internal sealed class ApproverCommand : LeafCommand
 {
     // The relay's console links to it (Site/requests/own-key.js).
     private const ushort DefaultPort = 8450;
+    private const ushort DefaultHours = 12;
 
     private readonly AdminKeyOptions _admin = new();
     private readonly Option<ushort?> _port = Inputs.Optional<ushort?>(
@@ -14,6 +15,10 @@ internal sealed class ApproverCommand : LeafCommand
         $"Its port; 0 takes a free one [default: {DefaultPort} on 127.0.0.1, or that of --origin]"
     );
     private readonly Option<bool> _noBrowser = Inputs.Flag("--no-browser", "Only print the address [default: in a pipe]");
+    private readonly Option<ushort?> _hours = Inputs.Optional<ushort?>(
+        "--hours N",
+        $"Stop after this long, which locks your key [default: {DefaultHours}; never with --origin]"
+    );
     private readonly PhoneOptions _phones = new();
 
     public ApproverCommand()
@@ -37,11 +42,16 @@ internal sealed class ApproverCommand : LeafCommand
                     "a host for phones gets no administrator's key",
                     "it calls the grid with a client's certificate"
                 )
-                : await ApproverHost.RunAsync(run, _phones.Open(run, run.Get(_port)));
+                : await ApproverHost.RunAsync(run, _phones.Open(run, run.Get(_port)), run.Get(_hours));
 
         using var sitting = new Sitting(run, _admin);
         _ = Approver.CheckSigner(sitting.Signer, sitting.Key).OrEnd();
         var door = new LoopbackDoor(run, run.Get(_port) ?? DefaultPort, sitting.Signer, sitting.Key);
-        return await ApproverHost.RunAsync(run, door, opensBrowser: !run.Get(_noBrowser) && !Console.IsOutputRedirected);
+        return await ApproverHost.RunAsync(
+            run,
+            door,
+            run.Get(_hours) ?? DefaultHours,
+            opensBrowser: !run.Get(_noBrowser) && !Console.IsOutputRedirected
+        );
     }
 }

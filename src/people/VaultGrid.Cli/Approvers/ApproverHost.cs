@@ -15,8 +15,10 @@ internal static class ApproverHost
     private const int MaxBodyBytes = 64 * 1024;
     private const int MaxConnections = 1024;
 
-    /// <summary>Serves until the command is stopped.</summary>
-    public static async Task<Report> RunAsync(Invocation run, IApproverDoor door, bool opensBrowser = false)
+    private static readonly TimeSpan ClockCheck = TimeSpan.FromSeconds(5);
+
+    /// <summary>Serves until the command is stopped, or its hours are over.</summary>
+    public static async Task<Report> RunAsync(Invocation run, IApproverDoor door, int? hours, bool opensBrowser = false)
     {
         // Whatever must be typed for the connection is asked for now, and not at a page's first call.
         _ = run.Verifier;
@@ -37,8 +39,24 @@ internal static class ApproverHost
         run.Screen.Show(
             new Report(new JsonObject { ["console"] = door.Address }).Field("console", door.Address).Line("ready; Ctrl-C stops it")
         );
+
+        await using var deadline = hours is { } limit ? StopAt(run.Now.AddHours(limit), run, app.Lifetime) : null;
         await app.WaitForShutdownAsync(run.Cancellation);
         return Report.ShownAlready;
+    }
+
+    // One long timer would stand still while a laptop sleeps.
+    private static ITimer StopAt(DateTimeOffset end, Invocation run, IHostApplicationLifetime lifetime)
+    {
+        return run.Time.CreateTimer(_ => StopIfDue(), null, TimeSpan.Zero, ClockCheck);
+
+        void StopIfDue()
+        {
+            if (run.Now < end || lifetime.ApplicationStopping.IsCancellationRequested)
+                return;
+            run.Screen.Progress("the approver's hours are over: start it again to go on");
+            lifetime.StopApplication();
+        }
     }
 
     private static WebApplication Build(Invocation run, IApproverDoor door)

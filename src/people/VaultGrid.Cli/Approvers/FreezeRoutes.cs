@@ -27,19 +27,48 @@ internal static class FreezeRoutes
 
     private static async Task<JsonNode> FreezeAsync(ApproverCall call)
     {
-        var key = await AdministeredKeys.OfRouteAsync(call);
-        var draft = KeyFreeze.Draft(key.Key, key.Policy, call.Reason(), call.OptionalText("client")).OrEnd();
+        NamedKey key;
+        try
+        {
+            key = await AdministeredKeys.OfRouteAsync(call);
+        }
+        catch (CommandEndedException)
+        {
+            if (await AdministeredKeys.ClaimedOfRouteAsync(call) is not { } claimed)
+                throw;
+            return await FreezeUnverifiedAsync(call, claimed);
+        }
 
-        var freeze = draft with { Certificate = call.Person.Der, Signature = call.Sign(draft.Statement()) };
-        call.Run.Screen.Progress($"{call.Person.Identity} signed a freeze of '{key.Policy.KeyId}'");
-        var receipts = await KeyFreezing.SendAsync(call.Run, key.Cluster, key, freeze);
+        var receipts = await KeyFreezing.SendAsync(call.Run, key.Cluster, key, Sign(call, key.Key, key.Policy));
         return new JsonObject
         {
+            ["name"] = key.Policy.KeyId.ToString(),
             ["stopsSigning"] = receipts.StopsSigning,
             ["summary"] = receipts.Summary,
             ["confirmed"] = string.Join(", ", receipts.Confirmed),
             ["unconfirmed"] = string.Join(", ", receipts.Unconfirmed.Select(holder => holder.Node)),
         };
+    }
+
+    // Holders that are down must come back to a frozen key. Its name and round are the grid's word, so nothing is pinned or said to hold.
+    private static async Task<JsonNode> FreezeUnverifiedAsync(ApproverCall call, ClaimedKey key)
+    {
+        var run = call.Run;
+        var freeze = FreezeSubmission.Of(Sign(call, key.Key, KeyPolicy.Parse(key.PolicyDocument.Span).OrEnd()));
+        _ = await run.Sites.AnyAsync(() => run.Grid.FreezeKeyAsync(key.Cluster, key.Key, freeze, run.Cancellation).OrEnd());
+        return new JsonObject
+        {
+            ["stopsSigning"] = false,
+            ["summary"] = "the grid says that it has taken the freeze, but nothing proves that while the key can't be verified",
+        };
+    }
+
+    private static KeyFreeze Sign(ApproverCall call, Hash256 key, KeyPolicy policy)
+    {
+        var draft = KeyFreeze.Draft(key, policy, call.Reason(), call.OptionalText("client")).OrEnd();
+        var freeze = draft with { Certificate = call.Person.Der, Signature = call.Sign(draft.Statement()) };
+        call.Run.Screen.Progress($"{call.Person.Identity} signed a freeze of the key {key}");
+        return freeze;
     }
 
     private static async Task<JsonNode> LiftAsync(ApproverCall call)

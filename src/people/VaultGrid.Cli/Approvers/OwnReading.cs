@@ -16,8 +16,9 @@ internal static class OwnReading
         var request = file.Request.Request;
         var context = await RequestView.AskAsync(run, request, pending.Status!);
         var view = new RequestView(context) { Warnings = PinnedSites.Warnings(run, request) }.WithComparisons(run, file.Request);
+        var isVerified = false;
         if (pending.TakesApprovals)
-            view = await WithKeyAsync(run, request, view);
+            (view, isVerified) = await WithKeyAsync(run, request, view);
         if (pending.TakesApprovals && request is ChangePolicyRequest change)
             view = view with { Warnings = [.. view.Warnings, .. (await OpenChanges.WarningsAsync(run, change)).Select(Warning)] };
         try
@@ -36,32 +37,31 @@ internal static class OwnReading
                 ComparedBy = view.ComparedBy,
 
                 // The grid could call a request closed just to be spared the checks.
-                IsApprovable = isRead && pending.TakesApprovals,
+                IsApprovable = isRead && isVerified,
             };
     }
 
     // Repairs and restores are approved just when their key's holders can't answer, so those aren't asked.
-    private static async Task<RequestView> WithKeyAsync(Invocation run, Request request, RequestView view)
+    private static async Task<(RequestView View, bool IsVerified)> WithKeyAsync(Invocation run, Request request, RequestView view)
     {
         if (request is not (SignRequest or ChangePolicyRequest))
-            return view;
+            return (view, true);
         try
         {
             var key = await AdministeredKeys.FindAsync(run, request.ExistingKey()!.Value, request.Cluster);
             var context = view.Context with { InForce = [.. view.Context.InForce, key.Policy.ToUtf8()] };
             return key.Policy.Governs(request)
-                ? view with
-                {
-                    Context = context,
-                }
-                : Warned($"it was not written for the policy that '{key.Policy.KeyId}' has now, so don't rely on its names");
+                ? (view with { Context = context }, true)
+                : Warned(
+                    $"it was not written for the policy that '{key.Policy.KeyId}' has now, so it can't be approved, and its names may be false"
+                );
         }
         catch (CommandEndedException unverified)
         {
-            return Warned($"its key and policy could not be checked against your pins: {unverified.Message}");
+            return Warned($"it can't be approved until its key and names have been checked against your pins ({unverified.Code})");
         }
 
-        RequestView Warned(string text) => view with { Warnings = [.. view.Warnings, Warning(text)] };
+        (RequestView, bool) Warned(string text) => (view with { Warnings = [.. view.Warnings, Warning(text)] }, false);
     }
 
     private static SummaryLine Warning(string text) => new(SummaryLine.WarningLabel, text);

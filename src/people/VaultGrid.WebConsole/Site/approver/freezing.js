@@ -12,12 +12,12 @@ export const askFreezes = async key => (await get(`${keyPath(key)}/freezes`)).it
 export const frozen = ({ client }) => (client ? ['Frozen for client ', said(client)] : 'Frozen');
 export const whyFrozen = ({ by, reason }) => ['By ', said(who(by)), ': ', quoted(reason)];
 
-const showReceipts = ({ stopsSigning, summary, confirmed, unconfirmed }) =>
+const showReceipts = ({ name, stopsSigning, summary, confirmed, unconfirmed }) =>
   openDialog(
     stopsSigning ? 'The freeze holds' : 'The freeze does not hold yet',
     notice(stopsSigning ? 'good' : 'bad', sentence(summary)),
-    facts({ 'Receipts of': confirmed, 'No receipt of': unconfirmed }),
-    aside('The holders’ receipts were verified against your pins.', !stopsSigning && ' Freeze again, and call the operator.'),
+    name && facts({ Key: said(name), 'Receipts of': confirmed, 'No receipt of': unconfirmed }),
+    aside(name && 'The holders’ receipts were verified against your pins.', !stopsSigning && ' Freeze again, and call the operator.'),
   );
 
 function confirmFreeze(key, refresh) {

@@ -1,5 +1,5 @@
 // In the approver: the keys that the person administers, and all that they can do about one.
-import { get } from '../api.js';
+import { get, orProblem } from '../api.js';
 import { askDeposits, depositCard } from '../approver/deposits.js';
 import { keyPath } from '../approver/forms.js';
 import { askFreezes, freezeButton, freezeCard } from '../approver/freezing.js';
@@ -27,8 +27,19 @@ async function list() {
   ];
 }
 
+// A freeze must not wait for holders that are down.
+const unverified = (key, problem) => [
+  spread(
+    heading('This key can’t be verified now', 'You can still freeze it.'),
+    freezeButton({ key, name: 'this key', clients: [] }, () => {}),
+  ),
+  hash(key),
+  failure(problem),
+];
+
 async function one({ args: [named], caller, live }) {
-  const key = await get(keyPath({ key: named }));
+  const key = await orProblem(get(keyPath({ key: named })));
+  if (key.problem) return unverified(named, key.problem);
   const askHeld = async () => (await Promise.all(['refused', 'waiting'].map(state => askDeposits(key, state)))).flat();
 
   // Neither of these may keep anybody from freezing.

@@ -1,6 +1,7 @@
 // Requests in plain words, as the relay or the approver reads them from their bytes (RequestReading.cs).
 import { get } from '../api.js';
 import { jsonOf } from '../bytes.js';
+import { isApprover } from '../host.js';
 
 const READINGS_KEPT = 500;
 const EFFECTS = ['transfer', 'allowance', 'revocation', 'delegation', 'ownership', 'deployment', 'message', 'call'];
@@ -40,6 +41,9 @@ export async function read(status) {
   if (kept.size > READINGS_KEPT) kept.clear();
   if (kept.has(key)) return kept.get(key);
   const reading = await ask(status.requestId);
+
+  // The key's holders may answer next time.
+  if (isApprover && state === 'open' && reading.isRead && !reading.isApprovable) return reading;
 
   // A listing doesn't show that somebody has replaced their passkey's approval by their own key's.
   if (approverKeys || !reading.approvals?.ownKeysMissing) kept.set(key, reading);

@@ -1,5 +1,6 @@
 // What pages are put together from.
 import { search } from '../api.js';
+import { isApprover } from '../host.js';
 import { h } from './dom.js';
 import { capital, code, sentence } from './text.js';
 
@@ -35,7 +36,8 @@ export const fold = (name, ...children) => h('details', { class: 'card' }, h('su
 
 export function failure(problem) {
   const name = typeof problem.code === 'string' && code(`(${problem.code})`);
-  return notice('bad', sentence(problem.detail ?? problem.message), ' ', name);
+  const mayQuoteGrid = isApprover && [422, 503].includes(problem.status);
+  return notice('bad', sentence(problem.detail ?? problem.message), ' ', name, mayQuoteGrid && ' This may be the grid’s word.');
 }
 
 /** Stands beside an address or a public key. The relay serves this page, so nothing on it can check the relay's word. */
