@@ -248,6 +248,7 @@ public sealed class ConsoleTests(RelayFixture fixture) : IClassFixture<RelayFixt
                 Document = null,
                 State = "open",
                 Approvers = [Admin, "vaultgrid://admin/9"],
+                ApproverKeys = [policy.Admins[0].Key, default],
             },
             Filled.Of<KeyStatus>() with
             {
