@@ -39,6 +39,22 @@ internal static class KeySafetyText
             report.Line("'vaultgrid doctor' says what to do about the keys");
     }
 
+    /// <summary>The verdict on a key with a holder that is silent and still counts, as under expired lists. Otherwise null.</summary>
+    public static KeySafetyStatus? ExplainSilence(SharedKeyStatus key, Outcome<List<KeySafetyStatus>> verdicts) =>
+        verdicts.Is(out var all, out _)
+            ? all.Find(one => one.Key == key.Key && one.HoldersRemedy is not null && one.Holders.Intersect(SilentOf(key)).Any())
+            : null;
+
+    /// <summary>Keeps anybody from taking such holders for lost.</summary>
+    public static async Task WarnOfSilenceAsync(Invocation run, SharedKeyStatus key)
+    {
+        if (SilentOf(key).Any() && ExplainSilence(key, await AskAsync(run.Grid, run.Cancellation)) is { } verdict)
+            run.Screen.Progress($"warning: '{key.KeyId}' {verdict.HoldersSummary}: {verdict.HoldersRemedy}");
+    }
+
+    private static IEnumerable<NodeId> SilentOf(SharedKeyStatus key) =>
+        key.Holders.Where(holder => holder.State == "silent").Select(holder => holder.Node);
+
     private static string[] Row(KeySafetyStatus key) =>
         [
             key.Name,

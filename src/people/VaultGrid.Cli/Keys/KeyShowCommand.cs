@@ -33,7 +33,7 @@ internal sealed class KeyShowCommand : ExistingKeyVerb
         return key switch
         {
             { Custody: KeyCustody.Domain } => await ShowDomainAsync(run),
-            { Shared: { } shared } => await ShowAsync(run, key.Cluster, await SharedKeyLookup.VerifiedAsync(run, shared)),
+            { Shared: { } shared } => await ShowAsync(run, key.Cluster, shared),
             _ => await ShowAsync(run, key.Cluster, key.Name, await run.Grid.GetKeyAsync(key.Cluster, key.Name, run.Cancellation).OrEnd()),
         };
     }
@@ -45,8 +45,13 @@ internal sealed class KeyShowCommand : ExistingKeyVerb
         return await KnownFreezes.AddAsync(run, KeyText.Report(key), cluster, key.Key, key.PolicyDocument);
     }
 
-    private static Task<Report> ShowAsync(Invocation run, ClusterId cluster, SharedKeyStatus key) =>
-        KnownFreezes.AddAsync(run, HsmText.Key(key), cluster, key.Key, key.PolicyDocument);
+    private static async Task<Report> ShowAsync(Invocation run, ClusterId cluster, SharedKeyStatus told)
+    {
+        // First, since too many silent holders leave nothing to verify.
+        await KeySafetyText.WarnOfSilenceAsync(run, told);
+        var key = await SharedKeyLookup.VerifiedAsync(run, told);
+        return await KnownFreezes.AddAsync(run, HsmText.Key(key), cluster, key.Key, key.PolicyDocument);
+    }
 
     // A document doesn't know that its Domain is retired; only the grid does, and a file is shown without one.
     private async Task<Report> ShowDomainAsync(Invocation run)

@@ -14,7 +14,7 @@ internal static class KeyCheck
             .. site.EachKeySafety(Missing),
             .. site.EachKeySafety(Frozen),
             .. site.Clusters.SelectMany(cluster => Copies(site, cluster)),
-            .. site.EachSharedKey(key => site.IsMissing(key.Key) ? [] : Shares(key)),
+            .. site.EachSharedKey(key => site.IsMissing(key.Key) ? [] : Shares(site, key)),
             .. site.EachLineage(Domains),
         ];
 
@@ -52,14 +52,18 @@ internal static class KeyCheck
                 $"start those nodes, and run 'vaultgrid cluster sync {key.Cluster}'"
             );
 
-    private static IEnumerable<Finding> Shares(SharedKeyStatus key)
+    private static IEnumerable<Finding> Shares(SiteSurvey site, SharedKeyStatus key)
     {
         const string WayOut = "start the holders that are silent, and run 'vaultgrid hsm repair' for the others (docs/hsm.md)";
         var subject = SiteSurvey.NameOf(key);
         var lacking = key.Holders.Where(holder => holder.State != "held").Select(holder => $"{holder.Node} is {holder.State}").ToList();
-        yield return lacking is []
-            ? Finding.Ok(subject, Whole)
-            : Finding.Warning(subject, $"share of {string.Join(", ", lacking)}", WayOut);
+        if (lacking is [])
+            yield return Finding.Ok(subject, Whole);
+        else if (KeySafetyText.ExplainSilence(key, site.Safety) is { HoldersRemedy: { } remedy } verdict)
+            yield return Finding.Warning(subject, verdict.HoldersSummary, remedy);
+        else
+            yield return Finding.Warning(subject, $"share of {string.Join(", ", lacking)}", WayOut);
+
         if (key.Binding is { } binding)
             yield return Bound(subject, binding);
         else if (key.IsRefreshDue)
