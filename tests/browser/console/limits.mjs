@@ -67,7 +67,7 @@ step('a freeze, a limit nearly used and a failing webhook need somebody', async 
   const total = { total: '3', unit: 'ETH', period: '1d', available: '0.1', percent: 96, nearlyUsed: true, frees: [] };
   const answers = {
     'GET /v1/key-safety?cached=true&limit=500': { items: [{ ...key, freezes }] },
-    'GET /v1/key-limits': { items: [{ keyId: 'treasury', totals: [total] }] },
+    'GET /v1/key-limits?limit=500': { items: [{ keyId: 'treasury', totals: [total] }] },
     'GET /v1/webhooks': { items: [{ name: 'ledger', state: 'active', problem: 'the receiver answered 500' }] },
   };
   await answering(answers, async () => {

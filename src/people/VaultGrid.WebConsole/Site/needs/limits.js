@@ -1,10 +1,10 @@
 // Totals that are nearly used.
-import { get, optional } from '../api.js';
+import { all, optional } from '../api.js';
 import { badge } from '../ui/layout.js';
 import { said } from '../ui/text.js';
 import { relative } from '../ui/time.js';
 
-export const askLimits = async () => (await optional(get('/v1/key-limits')))?.items ?? [];
+export const askLimits = async () => (await optional(all('/v1/key-limits'))) ?? [];
 
 const limitNeed = (key, { total, unit, period, onFees, available, percent, frees: [next] = [] }) => ({
   tone: 'warn',
