@@ -79,6 +79,22 @@ public sealed class BriefTests
         Assert.Equal(text, ApprovalProgress.Of(Pays(policy, payee), [], policy, identities).Text);
     }
 
+    [Theory]
+    [InlineData("permit transfer with 4 of board", 2, "beyond it 2 more needed, from admin/3, admin/4, admin/5")]
+    [InlineData("permit transfer total 900 USDC in 1d with 3 of desk", 2, "beyond it 1 more needed, from admin/3")]
+    [InlineData("permit transfer with 4 of board", 4, "no more needed")]
+    [InlineData("permit transfer to clients with 4 of board", 2, "no more needed")]
+    public void Approvers_hear_what_a_stricter_permit_takes_once_a_total_is_spent(string stricter, int approvals, string outlook)
+    {
+        var policy = Treasury.Of("permit transfer total 100 USDC in 1d with 2 of desk", stricter);
+        var approvers = Enumerable.Range(1, approvals).Select(Treasury.Admin);
+
+        var progress = ApprovalProgress.Count(Pays(policy, Supplier), [], policy, approvers, default);
+
+        Assert.Equal(0, progress.Missing);
+        Assert.EndsWith(outlook, progress.Text, StringComparison.Ordinal);
+    }
+
     [Fact]
     public void Rules_that_end_are_a_difference_even_if_there_were_none_in_the_list()
     {

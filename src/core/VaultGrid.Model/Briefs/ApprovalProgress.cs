@@ -15,6 +15,9 @@ public sealed record ApprovalProgress(IReadOnlyList<NamedAdmin> Approved, IReadO
     /// <summary>How many of the missing approvals have to be given with own keys, because of <see cref="Uncounted"/>.</summary>
     public int OwnKeysMissing { get; init; }
 
+    /// <summary>Where the approvals suffice only within a total: how many more a stricter permit takes. Otherwise 0.</summary>
+    public int MissingBeyondTotal { get; init; }
+
     /// <summary>Why the key's rules last refused it, where no approval seems to be missing. The grid's word.</summary>
     public string? Hindrance { get; init; }
 
@@ -24,13 +27,13 @@ public sealed record ApprovalProgress(IReadOnlyList<NamedAdmin> Approved, IReadO
     private string Outlook =>
         this switch
         {
+            { MissingBeyondTotal: > 0, Hindrance: null } => $"enough within a total; beyond it {Needed(MissingBeyondTotal)}",
+            { MissingBeyondTotal: > 0 } => $"beyond a total {Needed(MissingBeyondTotal)}; last refused: {Hindrance}",
             { Missing: 0, Hindrance: null } => "no more needed",
             { Missing: 0 } => $"enough in number, but last refused: {Hindrance}",
-            { OwnKeysMissing: 0 } => Needed,
-            _ => $"{Needed}; {OwnKeysMissing} must use their own key, since passkeys don't count without that",
+            { OwnKeysMissing: 0 } => Needed(Missing),
+            _ => $"{Needed(Missing)}; {OwnKeysMissing} must use their own key, since passkeys don't count without that",
         };
-
-    private string Needed => $"{Missing} more needed, from {string.Join(", ", Waiting)}";
 
     /// <summary>Counts as <see cref="Count"/> does, as if all had approved with their own keys and no permit had ended.</summary>
     /// <param name="request">The request.</param>
@@ -63,6 +66,31 @@ public sealed record ApprovalProgress(IReadOnlyList<NamedAdmin> Approved, IReadO
         ArgumentNullException.ThrowIfNull(policy);
         var permits = Permits(request, document, policy, now);
         ImmutableArray<PolicyAdmin> given = [.. approvers.Where(policy.Lists).DistinctBy(admin => admin.Identity)];
+        var progress = TallyWithPasskeys(permits, policy, given);
+        if (progress.Missing > 0)
+            return progress;
+
+        // Only enclaves know what is spent, so approvers hear of both cases.
+        var beyond = TallyWithPasskeys(permits.ConvertAll(BeyondTotals), policy, given);
+        return progress with { Waiting = beyond.Waiting, MissingBeyondTotal = beyond.Missing };
+
+        PolicyRule[] BeyondTotals(PolicyRule[] ways) => Array.FindAll(ways, way => !MayRunOut(way)) is [_, ..] left ? left : ways;
+
+        bool MayRunOut(PolicyRule permit) =>
+            !(permit.Totals.IsEmpty && permit.FeeTotals.IsEmpty)
+            && TallyWithPasskeys(
+                [
+                    [permit],
+                ],
+                policy,
+                given
+            ).Missing == 0;
+    }
+
+    private string Needed(int count) => $"{count} more needed, from {string.Join(", ", Waiting)}";
+
+    private static ApprovalProgress TallyWithPasskeys(List<PolicyRule[]> permits, KeyPolicy policy, ImmutableArray<PolicyAdmin> given)
+    {
         var counted = ApprovalCheck.WhoCounts(given, policy);
         var (withPasskeys, without) = (Tally(permits, policy, given), Tally(permits, policy, counted));
         if (counted.Length == given.Length || without.Missing == 0)

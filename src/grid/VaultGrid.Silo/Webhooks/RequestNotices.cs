@@ -36,7 +36,9 @@ internal static class RequestNotices
         var progress = policy is null
             ? null
             : RequestBrief.ProgressOf(request, document.Span, policy, filed with { Approvers = status.Approvers });
-        if (progress is not null && status.State != "open")
+
+        // Nobody is called for a stricter permit while the total may have room.
+        if (progress is not null && (status.State != "open" || progress is { Missing: 0, Hindrance: null }))
             progress = progress with { Waiting = [], Missing = 0 };
         var notice = new RequestNotice
         {

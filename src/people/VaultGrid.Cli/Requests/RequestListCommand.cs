@@ -65,9 +65,12 @@ internal sealed class RequestListCommand()
         foreach (var request in requests)
         {
             var open = run.Screen.Json ? null : await text.OfAsync(request);
-            var missing = open?.Progress is { Missing: > 0 } progress
-                ? $"{progress.Missing} of {string.Join(", ", progress.Waiting)}"
-                : "-";
+            var missing = open?.Progress switch
+            {
+                { Missing: > 0 and var count, Waiting: var admins } => $"{count} of {string.Join(", ", admins)}",
+                { MissingBeyondTotal: > 0 and var count, Waiting: var admins } => $"beyond a total, {count} of {string.Join(", ", admins)}",
+                _ => "-",
+            };
             cells.Add((missing, open?.Headline ?? "-"));
         }
 

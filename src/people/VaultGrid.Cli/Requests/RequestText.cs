@@ -94,6 +94,7 @@ internal static class RequestText
             ["approved"] = new JsonArray([.. progress.Approved.Select(Json)]),
             ["waiting"] = new JsonArray([.. progress.Waiting.Select(Json)]),
             ["missing"] = progress.Missing,
+            ["missingBeyondTotal"] = progress.MissingBeyondTotal,
             ["uncounted"] = new JsonArray([.. progress.Uncounted.Select(Json)]),
             ["ownKeysMissing"] = progress.OwnKeysMissing,
         };

@@ -10,7 +10,7 @@ const MAX_READ = 100;
 const SHOWN = 8;
 const SOON_MS = 4 * HOUR;
 
-const isApproved = request => request.reading?.approvals?.missing === 0;
+const isApproved = ({ reading }) => reading?.approvals?.missing === 0 && !reading.approvals.missingBeyondTotal;
 
 /** The requests on which this caller can decide (for a client, on which anybody can), and how many others there are. */
 export async function askOpenRequests(caller) {

@@ -33,6 +33,11 @@ function person(name, answer, reason) {
 function missing(progress) {
   if (!progress) return aside('The policy of this request is not at hand, so it is unknown how many it takes.');
   const tally = text => h('p', { class: 'tally' }, text);
+  if (progress.missingBeyondTotal > 0)
+    return [
+      tally(`${count(progress.missingBeyondTotal, 'more approval')} needed beyond a total`),
+      aside(progress.hindrance ? ['Last refused: ', said(progress.hindrance)] : 'It has enough if the total has room.'),
+    ];
   if (progress.hindrance) return [tally('Enough in number, but last refused'), aside(said(progress.hindrance))];
   if (progress.missing === 0) return tally('No more needed');
   return [
