@@ -80,6 +80,34 @@ public sealed class RuledSigningTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Clock_that_is_set_forward_renews_totals_only_until_the_lists_end()
+    {
+        const int DaysLeftOfLists = 6;
+        var (start, nonce) = (_time.GetUtcNow(), 0ul);
+        for (var day = 1; day <= DaysLeftOfLists; day++)
+        {
+            await _node.AskAsync(Pay());
+            await _node.AskAsync(Pay());
+            await _node.RefusesAsync(RefusalCode.PolicyRules, Pay());
+            SetClock(start.AddHours(28 * day));
+        }
+
+        await _node.RefusesAsync(RefusalCode.RevocationsOverdue, Pay());
+
+        // The same days can't be used again.
+        SetClock(start);
+        await _node.RefusesAsync(RefusalCode.PolicyRules, Pay());
+
+        PerformCall Pay() => Call(_payouts, Transaction(2_000_000, nonce: nonce++));
+
+        void SetClock(DateTimeOffset to)
+        {
+            _time.Jump(to - _time.GetUtcNow());
+            _grid.Now = to;
+        }
+    }
+
+    [Fact]
     public async Task Whoever_is_not_named_and_whatever_else_is_called_is_refused()
     {
         var call = Call(_payouts, Transaction(1));
