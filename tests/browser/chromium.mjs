@@ -39,14 +39,14 @@ export async function openBrowser() {
   return browser;
 }
 
-let tools, plugged;
+let tools;
 
 /** Plugs in a security key, in place of the last, whose user is always there and knows the PIN. Returns a way to list its passkeys. */
 export async function plugInSecurityKey(page, passkeys = []) {
   tools ??= await page.context().newCDPSession(page);
+  await tools.send('WebAuthn.disable');
   await tools.send('WebAuthn.enable');
-  if (plugged) await tools.send('WebAuthn.removeVirtualAuthenticator', plugged);
-  plugged = await tools.send('WebAuthn.addVirtualAuthenticator', {
+  const plugged = await tools.send('WebAuthn.addVirtualAuthenticator', {
     options: {
       protocol: 'ctap2',
       transport: 'usb',
