@@ -77,7 +77,10 @@ internal static class FreezePlays
         {
             var receipts = await freezing.FreezeAsync();
             freezing.Demand(receipts.Unconfirmed.Single().Node == away.Node, "the receipts name another holder than the one that is away");
-            freezing.Demand(receipts.StopsSigning == scene.Key is SharedKey, $"with one holder away, it says: {receipts.Summary}");
+            freezing.Demand(
+                !receipts.StopsSigning && receipts.OthersAreTooFew == scene.Key is SharedKey,
+                $"with one holder away, it says: {receipts.Summary}"
+            );
         });
         away.Start();
         await estate.Home.RestartAsync();

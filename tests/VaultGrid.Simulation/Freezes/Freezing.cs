@@ -21,7 +21,7 @@ internal sealed class Freezing(Scene scene)
         var pins = new GridPins(PinSet.Of(Estate.Admins.Papers.AdminPolicy.Hash()));
         var receipts =
             Estate.Sites.Count == 1
-                ? await new GridVerifier(grid, pins, authorities, clock).ConfirmFreezeAsync(Freeze, [site.Cluster], default)
+                ? await new GridVerifier(grid, pins, authorities, clock).ConfirmFreezeAsync(Freeze, [site.Cluster], holders: [], default)
                 : await FreezeReceipts.AskAsync(grid, Freeze, told.Holders.Concat(told.Lacking), authorities, clock.GetUtcNow(), default);
         Estate.Admins.PinnedFreezes = pins.Current.KnownFreezes();
         scene.World.Trace.Tell($"receipts of {string.Join(", ", receipts.Confirmed)}: {receipts.Summary}");

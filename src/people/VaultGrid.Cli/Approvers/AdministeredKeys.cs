@@ -11,14 +11,6 @@ internal static class AdministeredKeys
     public static async Task<NamedKey> OfRouteAsync(ApproverCall call) =>
         CheckListed(await FindAsync(call.Run, HashOfRoute(call)), call.Person);
 
-    /// <summary>The same on the grid's word alone; null where it lists no such key of the caller.</summary>
-    public static async Task<ClaimedKey?> ClaimedOfRouteAsync(ApproverCall call)
-    {
-        var hash = HashOfRoute(call);
-        var own = await ClaimedAsync(call.Run, policy => policy.Admins.Contains(PolicyAdmin.Of(call.Person)));
-        return own.Find(key => key.Key == hash);
-    }
-
     public static NamedKey CheckListed(NamedKey key, RoleCertificate person) =>
         key.Policy.Admins.Contains(PolicyAdmin.Of(person))
             ? key
@@ -50,11 +42,15 @@ internal static class AdministeredKeys
         [
             .. inUse
                 .Where(key => Lists(key.PolicyDocument))
-                .Select(key => new ClaimedKey(key.Key, key.KeyId) { Cluster = key.Clusters[0], PolicyDocument = key.PolicyDocument })
+                .Select(key => new ClaimedKey(key.Key, key.KeyId) { Clusters = key.Clusters, PolicyDocument = key.PolicyDocument })
                 .Concat(
                     others
                         .Where(key => Lists(key.PolicyDocument))
-                        .Select(key => new ClaimedKey(key.Key, key.KeyId) { Cluster = key.Cluster, PolicyDocument = key.PolicyDocument })
+                        .Select(key => new ClaimedKey(key.Key, key.KeyId)
+                        {
+                            Clusters = [.. (key.Threshold?.Clusters ?? []).Prepend(key.Cluster).Distinct()],
+                            PolicyDocument = key.PolicyDocument,
+                        })
                 )
                 .DistinctBy(key => key.Key),
         ];
@@ -62,7 +58,7 @@ internal static class AdministeredKeys
         bool Lists(ReadOnlyMemory<byte> document) => KeyPolicy.Parse(document.Span).Is(out var policy, out _) && isWanted(policy);
     }
 
-    private static Hash256 HashOfRoute(ApproverCall call) =>
+    public static Hash256 HashOfRoute(ApproverCall call) =>
         Hash256.TryParse(call.Route("key"), out var hash) ? hash : throw CommandEndedException.Usage("this link has no key's hash");
 
     private static Task<Outcome<List<KeyStatus>>> OfClusterAsync(Invocation run, ClusterId cluster) =>
@@ -77,10 +73,12 @@ internal static class AdministeredKeys
     }
 }
 
-/// <summary>A key as the grid lists it, with a cluster that holds it.</summary>
+/// <summary>A key as the grid lists it, with the clusters that hold it.</summary>
 internal sealed record ClaimedKey(Hash256 Key, KeyId Name)
 {
-    public required ClusterId Cluster { get; init; }
+    public required IReadOnlyList<ClusterId> Clusters { get; init; }
+
+    public ClusterId Cluster => Clusters[0];
 
     public required ReadOnlyMemory<byte> PolicyDocument { get; init; }
 }

@@ -27,19 +27,11 @@ internal static class FreezeRoutes
 
     private static async Task<JsonNode> FreezeAsync(ApproverCall call)
     {
-        NamedKey key;
-        try
-        {
-            key = await AdministeredKeys.OfRouteAsync(call);
-        }
-        catch (CommandEndedException)
-        {
-            if (await AdministeredKeys.ClaimedOfRouteAsync(call) is not { } claimed)
-                throw;
-            return await FreezeUnverifiedAsync(call, claimed);
-        }
-
-        var receipts = await KeyFreezing.SendAsync(call.Run, key.Cluster, key, Sign(call, key.Key, key.Policy));
+        var hash = AdministeredKeys.HashOfRoute(call);
+        var key = await KeyToFreeze.FindAsync(call.Run, call.Person, () => AdministeredKeys.OfRouteAsync(call), one => one.Key == hash);
+        var receipts = await KeyFreezing.SendAsync(call.Run, key, Sign(call, key.Key, key.Policy));
+        if (key.IsHearsay)
+            return new JsonObject { ["stopsSigning"] = false, ["summary"] = KeyFreezing.Unproved };
         return new JsonObject
         {
             ["name"] = key.Policy.KeyId.ToString(),
@@ -47,19 +39,6 @@ internal static class FreezeRoutes
             ["summary"] = receipts.Summary,
             ["confirmed"] = string.Join(", ", receipts.Confirmed),
             ["unconfirmed"] = string.Join(", ", receipts.Unconfirmed.Select(holder => holder.Node)),
-        };
-    }
-
-    // Holders that are down must come back to a frozen key. Its name and round are the grid's word, so nothing is pinned or said to hold.
-    private static async Task<JsonNode> FreezeUnverifiedAsync(ApproverCall call, ClaimedKey key)
-    {
-        var run = call.Run;
-        var freeze = FreezeSubmission.Of(Sign(call, key.Key, KeyPolicy.Parse(key.PolicyDocument.Span).OrEnd()));
-        _ = await run.Sites.AnyAsync(() => run.Grid.FreezeKeyAsync(key.Cluster, key.Key, freeze, run.Cancellation).OrEnd());
-        return new JsonObject
-        {
-            ["stopsSigning"] = false,
-            ["summary"] = "the grid says that it has taken the freeze, but nothing proves that while the key can't be verified",
         };
     }
 

@@ -6,15 +6,18 @@ namespace VaultGrid.Client;
 /// <summary>The holders that have signed that they store a freeze, and what follows from that.</summary>
 /// <param name="Confirmed">The holders whose receipts were verified.</param>
 /// <param name="Unconfirmed">The others, each with the reason.</param>
-/// <param name="StopsSigning">True where the others are too few to sign by themselves.</param>
-public sealed record FreezeReceipts(IReadOnlyList<NodeId> Confirmed, IReadOnlyList<UnconfirmedNode> Unconfirmed, bool StopsSigning)
+/// <param name="OthersAreTooFew">True where the others can't sign by themselves.</param>
+public sealed record FreezeReceipts(IReadOnlyList<NodeId> Confirmed, IReadOnlyList<UnconfirmedNode> Unconfirmed, bool OthersAreTooFew)
 {
+    /// <summary>True with every holder's receipt. With one less, that holder and f who lie could sign.</summary>
+    public bool StopsSigning => OthersAreTooFew && Unconfirmed is [];
+
     /// <summary>Whether the receipts are enough, in one line for people.</summary>
     public string Summary =>
-        (StopsSigning, Unconfirmed.Count) switch
+        (StopsSigning, OthersAreTooFew) switch
         {
-            (true, 0) => "every holder has signed a receipt: that is enough to stop every signature",
-            (true, _) => "that is enough to stop every signature, unless a holder with a receipt lies: the others are too few to sign",
+            (true, _) => "every holder has signed a receipt: that is enough to stop every signature",
+            (_, true) => "the other holders are too few to sign, but that is not enough against a hostile silo with holders that lie",
             _ => "that is not enough: the holders without a receipt could sign for a hostile silo",
         };
 
@@ -33,7 +36,7 @@ public sealed record FreezeReceipts(IReadOnlyList<NodeId> Confirmed, IReadOnlyLi
     {
         ArgumentNullException.ThrowIfNull(freeze);
         var query = new StateQuery(RandomNumberGenerator.GetBytes(Hash256.Length)) { Key = freeze.Key, Freezes = true };
-        return Of(freeze.Mark, await Task.WhenAll(holders.Distinct().Select(AskOneAsync)).ConfigureAwait(false));
+        return Of(freeze.Mark, certified: [], await Task.WhenAll(holders.Distinct().Select(AskOneAsync)).ConfigureAwait(false));
 
         async Task<(NodeId, Outcome<StateStatement>)> AskOneAsync(NodeId node)
         {
@@ -48,7 +51,11 @@ public sealed record FreezeReceipts(IReadOnlyList<NodeId> Confirmed, IReadOnlyLi
     }
 
     // Where statements differ, the most holders and the lowest threshold count.
-    internal static FreezeReceipts Of(FreezeMark mark, IEnumerable<(NodeId Node, Outcome<StateStatement> Answer)> asked)
+    internal static FreezeReceipts Of(
+        FreezeMark mark,
+        IReadOnlyList<NodeId> certified,
+        IEnumerable<(NodeId Node, Outcome<StateStatement> Answer)> asked
+    )
     {
         var answers = asked.ToDictionary();
         var keys = answers
@@ -56,7 +63,7 @@ public sealed record FreezeReceipts(IReadOnlyList<NodeId> Confirmed, IReadOnlyLi
             .OfType<StatedKey>()
             .Where(key => key.Standing is KeyStanding.Held or KeyStanding.Missing)
             .ToList();
-        var lacks = HoldersOf(keys, [.. answers.Keys]).ToLookup(node => LackOf(node) is not null);
+        var lacks = HoldersOf(keys, certified, answers).ToLookup(node => LackOf(node) is not null);
         List<NodeId> confirmed = [.. lacks[false]];
         List<NodeId> others = [.. lacks[true]];
         return new(
@@ -75,15 +82,21 @@ public sealed record FreezeReceipts(IReadOnlyList<NodeId> Confirmed, IReadOnlyLi
         }
     }
 
-    private static IEnumerable<NodeId> HoldersOf(List<StatedKey> keys, List<NodeId> members)
+    // All who answer may be liars, and leave holders out. So only a certified version shows that a silent member holds no share.
+    private static IEnumerable<NodeId> HoldersOf(
+        List<StatedKey> keys,
+        IReadOnlyList<NodeId> certified,
+        Dictionary<NodeId, Outcome<StateStatement>> answers
+    )
     {
-        var named = keys.SelectMany(key => key.Holders).Distinct();
-
-        // One statement alone may be a liar's, and leave holders out.
-        if (keys.Count > 1 && keys[0].Birth.Kind.IsShared() && keys.Count >= keys.Max(key => key.Needed))
+        var named = certified.Union(keys.SelectMany(key => key.Holders));
+        if (certified is not [])
             return named;
-        var unreached = keys.SelectMany(key => key.Clusters).Except(members.Concat(named).Select(node => node.Cluster));
-        return members.Union(named).Concat(unreached.Select(cluster => new NodeId(cluster, 1)));
+
+        var isShared = keys.Exists(key => key.Birth.Kind.IsShared());
+        var members = answers.Keys.Where(node => !isShared || answers[node].Refusal is not null);
+        var unreached = keys.SelectMany(key => key.Clusters).Except(answers.Keys.Concat(named).Select(node => node.Cluster));
+        return named.Union(members).Concat(unreached.Select(cluster => new NodeId(cluster, 1)));
     }
 
     private static bool AreTooFew(List<NodeId> others, int confirmed, List<StatedKey> keys)

@@ -58,10 +58,12 @@ public sealed partial class GridVerifier
     /// <summary>Asks each holder for its receipt of a freeze. The freeze goes into the pins, so that a restore keeps it.</summary>
     /// <param name="freeze">Your own copy of the signed freeze.</param>
     /// <param name="clusters">The clusters that hold the key.</param>
+    /// <param name="holders">Those of a verified shared key. With none, every member that doesn't answer counts as one.</param>
     /// <param name="cancellationToken">Gives up waiting.</param>
     public async Task<FreezeReceipts> ConfirmFreezeAsync(
         KeyFreeze freeze,
         IEnumerable<ClusterId> clusters,
+        IReadOnlyList<NodeId> holders,
         CancellationToken cancellationToken
     )
     {
@@ -79,7 +81,7 @@ public sealed partial class GridVerifier
                 answers.AddSilent(cluster, question.Pins, failure);
         }
 
-        return answers.Judge(freeze.Mark);
+        return answers.Judge(freeze.Mark, holders);
     }
 
     /// <summary>Confirms that each member has these revocation lists, or newer ones.</summary>

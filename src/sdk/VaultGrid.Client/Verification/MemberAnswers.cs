@@ -51,8 +51,8 @@ internal sealed class MemberAnswers
             _answers.Add((node, why));
     }
 
-    public FreezeReceipts Judge(FreezeMark freeze) =>
-        FreezeReceipts.Of(freeze, _answers.Select(each => (each.Node, each.Answer.Then<StateStatement>(member => member.State))));
+    public FreezeReceipts Judge(FreezeMark freeze, IReadOnlyList<NodeId> holders) =>
+        FreezeReceipts.Of(freeze, holders, _answers.Select(each => (each.Node, each.Answer.Then<StateStatement>(member => member.State))));
 
     public ChangeConfirmation Judge(ExpectedChange change)
     {

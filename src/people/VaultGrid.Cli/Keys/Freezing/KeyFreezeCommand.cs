@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using VaultGrid.Ceremony.Approvals;
 using VaultGrid.Cli.Approvals;
+using VaultGrid.Cli.Approvers;
 using VaultGrid.Client;
 using VaultGrid.Model.Json;
 
@@ -25,12 +26,26 @@ internal sealed class KeyFreezeCommand()
     protected override async Task<Report> RunAsync(Invocation run)
     {
         using var sitting = new Sitting(run, _admin);
-        var located = await Key.LocateWithPolicyAsync(run, "freeze");
-        var key = await KeyFreezing.FindAsync(run, located);
+
+        // Before the lookup, which goes on after a failure: a token counts wrong PINs.
+        _ = run.Identity;
+        var key = await KeyToFreeze.FindAsync(run, sitting.Certificate, VerifyAsync, claimed => IsNamed(run, claimed));
         var draft = KeyFreeze.Draft(key.Key, key.Policy, PlainText.Tidy(run.Get(_reason)), run.Get(_client)).OrEnd();
         var freeze = run.IsGiven(_admin.Signature) ? TakeIn(run, draft) : Approver.Freeze(draft, sitting.Signer, sitting.Key).OrEnd();
-        return ReportOf(key, freeze, await KeyFreezing.SendAsync(run, located.Cluster, key, freeze));
+        return ReportOf(key, freeze, await KeyFreezing.SendAsync(run, key, freeze));
+
+        async Task<NamedKey> VerifyAsync() => await KeyFreezing.FindAsync(run, await Key.LocateWithPolicyAsync(run, "freeze"));
     }
+
+    private bool IsNamed(Invocation run, ClaimedKey key) =>
+        Key.Reference(run) switch
+        {
+            KeyReference.Shared shared => shared.Hash == key.Key,
+            KeyReference.Named named => named.Name == key.Name
+                && (named.Cluster is not { } cluster || key.Clusters.Contains(cluster))
+                && run.Verifier?.CheckName(named, key.Key, null).Refusal is null,
+            _ => false,
+        };
 
     private KeyFreeze TakeIn(Invocation run, KeyFreeze draft)
     {
@@ -38,7 +53,7 @@ internal sealed class KeyFreezeCommand()
         return draft with { Certificate = certificate.Der, Signature = signature };
     }
 
-    private static Report ReportOf(NamedKey key, KeyFreeze freeze, FreezeReceipts receipts)
+    private static Report ReportOf(KeyToFreeze key, KeyFreeze freeze, FreezeReceipts receipts)
     {
         var (name, client) = (key.Policy.KeyId, freeze.Mark.Client);
         var json = new JsonObject
@@ -51,14 +66,15 @@ internal sealed class KeyFreezeCommand()
             ]),
             ["stopsSigning"] = receipts.StopsSigning,
         };
-        var report = new Report(json) { Exit = receipts.StopsSigning ? ExitCode.Done : ExitCode.Unconfirmed }
-            .Line(client is null ? $"'{name}' is frozen" : $"client '{client}' is frozen for '{name}'")
+        var state = receipts.OthersAreTooFew ? "is frozen" : "is not yet safely frozen";
+        var report = new Report(json) { Exit = receipts.OthersAreTooFew ? ExitCode.Done : ExitCode.Unconfirmed }
+            .Line(client is null ? $"'{name}' {state}" : $"client '{client}' {state} for '{name}'")
             .Field("receipts", receipts.Confirmed is [] ? "none" : string.Join(", ", receipts.Confirmed));
         foreach (var holder in receipts.Unconfirmed)
             report.Field("no receipt", $"{holder.Node}: {holder.Reason}");
-        report.Line(receipts.Summary);
-        if (receipts.Unconfirmed is not [])
-            report.Line("the silo brings the freeze to those holders when they answer: run this again then, for their receipts");
+        report.Line(key.IsHearsay ? KeyFreezing.Unproved : receipts.Summary);
+        if (!receipts.StopsSigning)
+            report.Line("the silo brings the freeze to holders when they answer: run this again then, for their receipts");
         return report.Line($"the quorum lifts it: 'vaultgrid key unfreeze {name}{(client is null ? "" : $" --client {client}")}'");
     }
 }

@@ -26,6 +26,10 @@ internal sealed class KeyUnfreezeCommand()
         var lifted = Choose(freezes, run.Get(_client), key.Policy.KeyId);
 
         var changed = key.Policy with { Lifts = key.Policy.Lifts.Lifting(lifted.Client, lifted.Round) };
+
+        // A silo could invent a freeze, and keep its lift for a true one. But a removed administrator's freeze must be lifted too.
+        if (FreezeCheck.Under(key.Policy, lifted.ToFreeze(key.Key)).Refusal is { } doubt)
+            run.Screen.Progress($"warning: this freeze is only the grid's word: {doubt.Detail}");
         await OpenChanges.WarnOfRivalsAsync(run, key);
         var report = await _request.WriteChangeAsync(run, located.Cluster, key, changed.Following(key.Policy, keepsRequests: true).OrEnd());
         foreach (var freeze in freezes)

@@ -1,0 +1,42 @@
+namespace VaultGrid.Sdk.Tests;
+
+/// <summary>Three of seven members answer, and say that they alone share the key.</summary>
+public sealed class FreezeReceiptsTests
+{
+    private static readonly NodeId[] Members = [.. Enumerable.Range(1, 7).Select(index => NodeId.Parse($"1/{index}"))];
+
+    [Theory, InlineData(7, false), InlineData(0, false), InlineData(3, true)]
+    public void Only_a_certified_version_excuses_silent_members(int certified, bool isEnough)
+    {
+        var receipts = FreezeReceipts.Of(default, Members[..certified], Members.Select(node => (node, AnswerOf(node))));
+
+        Assert.Equal(isEnough, receipts.StopsSigning);
+        Assert.Equal(isEnough ? [] : Members[3..], receipts.Unconfirmed.Select(one => one.Node));
+    }
+
+    private static Outcome<StateStatement> AnswerOf(NodeId node)
+    {
+        if (node.Index > 3)
+            return new Refusal(RefusalCode.EnclaveDetached, "it is silent");
+        var birth = new BirthRecord
+        {
+            KeyId = KeyId.Parse("funds"),
+            Kind = KeyKind.Ed25519,
+            Fingerprint = default,
+            Policy = default,
+            Request = default,
+        };
+        return new StateStatement
+        {
+            Node = node,
+            Query = new StateQuery(new byte[32]),
+            Time = default,
+            Admins = default,
+            Membership = default,
+            Root = default,
+            Lists = [],
+            Key = new StatedKey(birth, KeyStanding.Held) { Needed = 2, Holders = Members[..3] },
+            Freezes = [default],
+        };
+    }
+}
