@@ -2,7 +2,7 @@ namespace VaultGrid.Enclave;
 
 /// <summary>
 /// The store's section with <see cref="Share.SteadySince"/> of each key whose version doesn't tell it. Without it a restart would take a
-/// refresh for a change of holders, after which limits allow nothing for a period.
+/// refresh for a change of holders, after which totals wait until all holders have answered.
 /// </summary>
 internal static class SteadySection
 {

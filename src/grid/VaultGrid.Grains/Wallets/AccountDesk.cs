@@ -2,6 +2,7 @@ using VaultGrid.Grains.Authorities;
 using VaultGrid.Grains.Clusters.Synchronisation;
 using VaultGrid.Grains.Screenings;
 using VaultGrid.Model.Effects;
+using VaultGrid.Model.Rules;
 
 namespace VaultGrid.Grains.Wallets;
 
@@ -106,9 +107,11 @@ internal sealed partial class AccountDesk
         var prepared = await _writer.PrepareAsync(order with { CallerSigns = true }, cancellationToken);
         if (!prepared.Then(make => make()).Is(out var payment, out var refusal))
             return refusal;
-        if (await _writer.CheckTotalsAsync([payment], order.CallerSigns, order.Caller, cancellationToken) is { } full)
-            return full;
-        return payment with { Detail = "a preview: nothing was ordered" };
+
+        // A short total is no refusal here: the order would be taken, and could wait or be approved. A repeated one may be counted already.
+        var isRepeated = await _ledger.FindAsync(order.Id) is { FreesId: false };
+        var shortage = isRepeated ? null : await _writer.CheckTotalsAsync([payment], order.CallerSigns, order.Caller, cancellationToken);
+        return payment with { Detail = "a preview: nothing was ordered" + LimitAdvice.Of(shortage?.Detail) };
     }
 
     public async Task<Outcome<Payment>> OrderAsync(OrderPayment order, CancellationToken cancellationToken)

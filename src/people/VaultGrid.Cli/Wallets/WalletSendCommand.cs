@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using VaultGrid.Client;
+using VaultGrid.Model.Rules;
 
 namespace VaultGrid.Cli.Wallets;
 
@@ -81,7 +82,11 @@ internal sealed class WalletSendCommand : LeafCommand
     private async Task<Outcome<PaymentStatus>> PreviewAsync(Invocation run, string account, PaymentOrder order)
     {
         if (!_following.IsOwnCall(run))
-            return await run.Grid.Wallet.PreviewAsync(account, order, run.Cancellation);
+        {
+            var built = await run.Grid.Wallet.PreviewAsync(account, order, run.Cancellation).OrEnd();
+            return LimitAdvice.ForetoldBy(built.Detail) is { } shortage ? shortage : built;
+        }
+
         var payer = await OwnCallPayer.OpenAsync(run.Grid, run.Identity, account, run.Cancellation).OrEnd();
         return await payer.PreviewAsync(order, run.Cancellation);
     }

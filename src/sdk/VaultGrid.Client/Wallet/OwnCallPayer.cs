@@ -99,6 +99,8 @@ public sealed class OwnCallPayer
             || !PaymentCheck.Check(_account, payment, order, Tokens).Is(out var asked, out refusal)
         )
             return refusal;
+        if (LimitAdvice.ForetoldBy(payment.Detail) is { } shortage)
+            return shortage;
 
         // Payees and prices change while a payer lives. A preview grants nothing, so the grid's word will do.
         if (!(await AccountPolicy.FindAsync(_grid, _account, cancellationToken).ConfigureAwait(false)).Is(out var today, out refusal))

@@ -30,6 +30,8 @@ async function review(account, typed) {
       Purpose: quoted(built.purpose),
     }),
     built.warnings.map(warning),
+    // The detail goes on like this where a total is short.
+    built.detail?.match(/this takes .*/)?.map(warning),
     aside(
       'It is paid once the key’s administrators have approved it.',
       // The wallet names the gaps only when it files the request.
