@@ -152,7 +152,7 @@ public sealed class FaultySignerTests(EcdsaSite fixture) : IClassFixture<EcdsaSi
             }
         );
 
-        // Each holder may sign for a third, and has no room for a second payment. A higher fee for the same payment is none.
+        // Holders that take no sessions still pool, so the total has room for three payments. A higher fee for the same one is none.
         var paid = new List<string>();
         foreach (var (nonce, pair) in EcdsaKey.Pairs(key.Holders).Reverse().Index())
         {
@@ -164,7 +164,7 @@ public sealed class FaultySignerTests(EcdsaSite fixture) : IClassFixture<EcdsaSi
         }
 
         Assert.Equal("1/3 1/4", paid[0]);
-        Assert.InRange(paid.Count, 1, 2);
+        Assert.InRange(paid.Count, 1, 3);
 
         Task<Outcome<RequestStatus>> PayAsync(NodeId[] signers, int nonce, ulong price)
         {

@@ -1,6 +1,7 @@
 using System.Globalization;
 using VaultGrid.Crypto.Ethereum;
 using VaultGrid.Grains.Wallets;
+using VaultGrid.Model.Rules;
 using static VaultGrid.Client.PaymentStates;
 
 namespace VaultGrid.Grains.Tests.Wallets;
