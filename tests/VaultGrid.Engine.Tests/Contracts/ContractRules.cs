@@ -49,6 +49,7 @@ internal sealed class ContractRules(IReadOnlyList<Assembly> assemblies)
             CheckInterface(type, everyCallCanBeCancelled);
         }
 
+        CheckGenericAliases();
         CheckGrains();
         CheckStates();
         foreach (var member in Types.SelectMany(type => type.GetFields(BindingFlags.Static | BindingFlags.Public | BindingFlags.NonPublic)))
@@ -97,6 +98,16 @@ internal sealed class ContractRules(IReadOnlyList<Assembly> assemblies)
                     || method.GetParameters() is [.., { ParameterType: var last }] && last == typeof(CancellationToken),
                 $"{name} has no CancellationToken at its end"
             );
+        }
+    }
+
+    // Orleans writes a name without its arity, but can't read it. Within one process that never shows.
+    private void CheckGenericAliases()
+    {
+        foreach (var type in Types.Where(type => type.IsGenericType))
+        {
+            var arity = $"`{type.GetGenericArguments().Length}";
+            Require(AliasOf(type)?.EndsWith(arity, StringComparison.Ordinal) ?? true, $"the alias of {type.Name} doesn't end in {arity}");
         }
     }
 

@@ -67,5 +67,5 @@ public sealed record WebhookTryReport(
 /// <summary>A page of webhooks or of tries.</summary>
 /// <param name="Items">The items.</param>
 /// <param name="Next">The cursor of the next page; null on the last.</param>
-[GenerateSerializer, Immutable, Alias("vg.webhook.page.v1")]
+[GenerateSerializer, Immutable, Alias("vg.webhook.page.v1`1")]
 public sealed record WebhookPage<T>([property: Id(0)] ImmutableArray<T> Items, [property: Id(1)] string? Next);
