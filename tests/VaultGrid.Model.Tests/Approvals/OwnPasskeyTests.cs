@@ -103,6 +103,16 @@ public sealed class OwnPasskeyTests
     }
 
     [Fact]
+    public void Removed_passkeys_outdate_backups_up_to_their_last_quorum()
+    {
+        KeyPolicy[] policies = [Policy(), Policy(Alice, Bob), Policy(Alice, Spare, Bob), Policy(Bob)];
+        var history = policies.Select((policy, place) => policy with { Number = (ulong)place + 1 }).ToList();
+
+        Assert.Equal(0ul, Policy(Bob).LastOfRemovedPasskeys(history));
+        Assert.Equal(3ul, Policy().LastOfRemovedPasskeys(history));
+    }
+
+    [Fact]
     public void Bytes_of_a_policy_with_own_passkeys_are_frozen() =>
         Assert.Equal(Frozen, Encoding.UTF8.GetString(Parse(Frozen).Value.ToUtf8()));
 

@@ -68,6 +68,17 @@ public static class PolicySuccession
         return policy.Quorum == other.Quorum && policy.Admins.SequenceEqual(other.Admins);
     }
 
+    /// <summary>The number of the last policy in which passkeys that are removed by now made a quorum; 0 where there is none.</summary>
+    /// <remarks>A backup from then or before can bring that policy back, even one from before the passkeys were enrolled.</remarks>
+    public static ulong LastOfRemovedPasskeys(this KeyPolicy inForce, IEnumerable<KeyPolicy> history) =>
+        history
+            .Where(policy =>
+                policy.OwnPasskeys.Except(inForce.OwnPasskeys).DistinctBy(passkey => passkey.Identity).Count() >= policy.Quorum
+            )
+            .Select(policy => policy.Number)
+            .DefaultIfEmpty()
+            .Max();
+
     // The oldest policies give way to a full address book. Approvers are told where the kept ones begin.
     private static KeyPolicy WithAllThatFits(KeyPolicy next, KeptRequests all)
     {

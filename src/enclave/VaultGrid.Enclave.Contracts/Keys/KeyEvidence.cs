@@ -20,6 +20,14 @@ public sealed record KeyEvidence(ApprovedRecord Birth, ReadOnlyMemory<byte> Firs
     /// <summary>The hash of the last policy.</summary>
     public Hash256 PolicyHash => Hash256.Of("policy", Policy.Span);
 
+    /// <summary>Those of its policies that can be read, in order.</summary>
+    public IEnumerable<KeyPolicy> ReadPolicies() =>
+        Changes
+            .Select(change => change.Document)
+            .Prepend(FirstPolicy)
+            .Select(document => KeyPolicy.Parse(document.Span).Is(out var policy, out _) ? policy : null)
+            .OfType<KeyPolicy>();
+
     /// <summary>True where no change of policy was left out.</summary>
     public bool IsWhole() => NumberOf(Policy) == (ulong)Changes.Count + 1;
 

@@ -18,6 +18,10 @@ public sealed record SharesReport(
     /// <summary>Those of the key's last versions whose backups are outdated; null from an older silo.</summary>
     [Id(9)]
     public ImmutableArray<Hash256>? Outdated { get; init; }
+
+    /// <inheritdoc cref="PolicySuccession.LastOfRemovedPasskeys"/>
+    [Id(10)]
+    public ulong LastOfRemovedPasskeys { get; init; }
 }
 
 /// <summary>A holder as it last answered.</summary>

@@ -78,6 +78,7 @@ internal sealed class SafetySurvey(IGrainFactory grains, SharedKeyDesk desk, Dea
         var earlier = await OfSameQuorumAsync(
             grain,
             records.Bound.Select(backup => backup.Policy).Except([shares.Policy]),
+            shares.LastOfRemovedPasskeys,
             cancellationToken
         );
         var verdict = Verdict(
@@ -89,7 +90,12 @@ internal sealed class SafetySurvey(IGrainFactory grains, SharedKeyDesk desk, Dea
     }
 
     // None from before a backup for other administrators: whoever made that one was told to destroy them.
-    private async Task<Hash256[]> OfSameQuorumAsync(ISharedKeyGrain key, IEnumerable<Hash256> backedUp, CancellationToken cancellationToken)
+    private async Task<Hash256[]> OfSameQuorumAsync(
+        ISharedKeyGrain key,
+        IEnumerable<Hash256> backedUp,
+        ulong after,
+        CancellationToken cancellationToken
+    )
     {
         var former = await Task.WhenAll(backedUp.Select(hash => grains.FindFormerPolicyAsync(hash, cancellationToken)));
         if (former is [] || (await key.GetPolicyAsync(cancellationToken)).Value is not { } told)
@@ -99,7 +105,7 @@ internal sealed class SafetySurvey(IGrainFactory grains, SharedKeyDesk desk, Dea
         [
             .. former
                 .OfType<KeyPolicy>()
-                .Where(policy => policy.Number < inForce.Number)
+                .Where(policy => policy.Number > after && policy.Number < inForce.Number)
                 .OrderByDescending(policy => policy.Number)
                 .TakeWhile(inForce.HasQuorumOf)
                 .Select(policy => policy.Hash()),

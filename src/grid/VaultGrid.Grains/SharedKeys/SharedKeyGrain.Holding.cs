@@ -47,6 +47,7 @@ internal sealed partial class SharedKeyGrain
         return new SharesReport(key.Policy.Hash(), key.Version.Faulty, [.. holders])
         {
             Outdated = [.. outdated],
+            LastOfRemovedPasskeys = key.Policy.LastOfRemovedPasskeys(key.Evidence.ReadPolicies()),
             ForeignPolicy = await HasForeignPolicyAsync(key, cancellationToken) ? key.PolicyDocument : default,
         };
     }
