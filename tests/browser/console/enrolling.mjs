@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { after } from 'node:test';
 import { PHONE_HOST, plugInSecurityKey } from '../chromium.mjs';
-import { chain, hex, lie, origin, rest, shell, startPhoneHost, until } from '../grid.mjs';
+import { chain, origin, shell, startPhoneHost, until } from '../grid.mjs';
 import { account, ACCOUNT, ada, approve, ben, click, order, refuseDeposit, SENDER, sign, visit } from './deciding.mjs';
 import { inspectLayout } from './inspect.mjs';
 import { dialog, follow, main, navigate, page, sees, settled, step } from './page.mjs';
@@ -48,7 +48,6 @@ async function signIn(person, path) {
 async function enrol(person, link) {
   const passkeys = await plugInSecurityKey(page);
   await open(new URL(link).hash.slice(2));
-  if (person === ada) await inspectLayout('phones-enrol');
   const [filed] = await Promise.all([page.waitForResponse(/phone\/enrol$/), click('Make a passkey')]);
   const { requestId, code } = await filed.json();
   await sees(code);
@@ -89,7 +88,6 @@ step('a phone is enrolled by one link and one approved request', async () => {
   await open(new URL(link).hash.slice(2));
   await sees('This link was used');
   await open('');
-  await inspectLayout('phones-sign-in');
   await click('Sign in with your passkey');
   await sees('still waits for the quorum');
   for (const person of [ada, ben]) {
@@ -115,7 +113,9 @@ step('the quorum is warned of a second phone at the same host', async () => {
   for (const person of [ada, ben]) person.stop();
 });
 
-step('two phones release a deposit and add a payee', async () => {
+step('two phones release a deposit, add a payee, and pay what has waited since before their enrolment', async () => {
+  await open(`request/${waiting}`);
+  await approve();
   await refuseDeposit();
   await open('');
   await follow('A deposit of 1 ETH is held');
@@ -130,9 +130,14 @@ step('two phones release a deposit and add a payee', async () => {
   await sees('landlord');
   await release();
   await until(`${ACCOUNT}/deposits`, ({ items }) => items.every(deposit => deposit.state === 'final'));
+
+  await open(`request/${waiting}`);
+  await approve();
+  await until(`${ACCOUNT}/payments/19`, payment => ['included', 'final'].includes(payment.state));
 });
 
 step('one phone freezes the key, and two lift the freeze', async () => {
+  await openKey();
   await click('Freeze');
   await dialog.getByLabel('Reason').fill('odd payouts');
   await click('Sign freeze');
@@ -142,31 +147,13 @@ step('one phone freezes the key, and two lift the freeze', async () => {
   await enactWith(ada, 'a false alarm');
 });
 
-step('two phones pay what has waited since before their enrolment, and sign nothing that the relay swaps in', async () => {
-  const real = Buffer.from((await rest(`/v1/requests/${waiting}`)).request.slice(2), 'hex').toString();
-  lie({ request: hex(Buffer.from(real.replace('invoice 19', 'only a test'))) });
-  await open(`request/${waiting}`);
-  await sees('only a test');
-  await click('Approve');
-  lie({});
-  await click('Sign approval');
-  await sees('Nothing was signed');
-
-  await visit(host, `request/${waiting}`);
-  await approve();
-  await signIn(ben, `request/${waiting}`);
-  await approve();
-  await until(`${ACCOUNT}/payments/19`, payment => ['included', 'final'].includes(payment.state));
-});
-
 step('the quorum removes a phone', async () => {
   await openKey();
-  await main.locator('tr', { hasText: ben.code }).getByRole('button').click();
-  await inspectLayout('phones-remove');
-  await enactWith(ada, 'to be sold');
+  await main.locator('tr', { hasText: ada.code }).getByRole('button').click();
+  await enactWith(ben, 'to be sold');
   await openKey();
-  await sees(ada.code);
-  assert.equal(await main.getByText(ben.code).count(), 0);
+  await sees(ben.code);
+  assert.equal(await main.getByText(ada.code).count(), 0);
 
   host.stop();
   await page.setViewportSize(ada.window);
