@@ -25,7 +25,7 @@ public sealed class PhoneGateTests
     public PhoneGateTests()
     {
         _listed.Add(new EnrolledPhone(Admins[0].Parsed, _phone.Passkey));
-        _gate = new PhoneGate(new PhoneRoster(() => Task.FromResult(_listed.ToList()), _time), _time);
+        _gate = new PhoneGate(new PhoneRoster(() => Task.FromResult(_listed.ToList()), _time) { Pause = TimeSpan.Zero }, _time);
     }
 
     [Fact]
@@ -96,7 +96,7 @@ public sealed class PhoneGateTests
     }
 
     [Fact]
-    public async Task Strangers_cause_one_reading_of_the_grid_at_a_time()
+    public async Task Strangers_cause_one_reading_of_the_grid_at_a_time_with_pauses()
     {
         var answer = new TaskCompletionSource<List<EnrolledPhone>>();
         var readings = 0;
@@ -106,13 +106,38 @@ public sealed class PhoneGateTests
         answer.SetResult(_listed);
 
         Assert.All(await Task.WhenAll(calls), Assert.Null);
+        var next = roster.FindAsync(_ => false);
+        Assert.NotNull(await roster.FindAsync(_ => true));
         Assert.Equal(1, readings);
+
+        _time.Advance(roster.Pause);
+        Assert.Null(await next);
+        Assert.Equal(2, readings);
 
         Task<List<EnrolledPhone>> ReadAsync()
         {
             readings++;
             return answer.Task;
         }
+    }
+
+    [Fact]
+    public void Session_reads_only_requests_whose_policy_lists_its_person()
+    {
+        var policy = new KeyPolicy
+        {
+            KeyId = KeyId.Parse("treasury"),
+            Number = 1,
+            Predecessor = null,
+            Quorum = 1,
+            Admins = [PolicyAdmin.Of(Admins[0].Parsed)],
+            Algorithms = [],
+            Paths = [],
+        };
+
+        PhoneGate.CheckConcerns(Admins[0].Parsed, [policy.ToUtf8()]);
+        Assert.Throws<CommandEndedException>(() => PhoneGate.CheckConcerns(Admins[1].Parsed, [policy.ToUtf8()]));
+        Assert.Throws<CommandEndedException>(() => PhoneGate.CheckConcerns(Admins[0].Parsed, []));
     }
 
     [Fact]

@@ -91,7 +91,9 @@ public sealed class PasskeyPaymentTests(WalletSite site) : WalletTests(site)
     [Fact]
     public async Task Phones_approve_a_payment_that_waited_through_their_enrolment()
     {
-        var (grid, people) = (Site.Site.Grid, Site.Site.Admins);
+        // What docs/phones.md grants their host.
+        await Site.Site.ChangeRightsAsync("grant requester to client/phones on cluster 1");
+        var (grid, people) = (Site.Site.As("client/phones"), Site.Site.Admins);
         TestPhone[] phones = [new(people.Admins[0]), new(people.Admins[1])];
         var policy = Site.Policy("phoned");
         var key = await Site.MakeKeyAsync(policy);
@@ -102,6 +104,8 @@ public sealed class PasskeyPaymentTests(WalletSite site) : WalletTests(site)
         var next = policy.WithOwnPasskeys(phones.Select(phone => phone.Passkey)).Following(policy, keepsRequests: true).Value;
         var change = Site.Site.Approved(people.ChangePolicy(key, policy, next), next.ToUtf8());
         Assert.Null((await grid.ExecuteApprovedAsync(change.Submission, change.Approvals, Cancellation)).Refusal);
+        var inbox = new RequestQuery { Awaits = phones[0].Passkey.Identity, Limit = PageQuery.LimitMax };
+        Assert.Contains((await grid.ListRequestsAsync(inbox, Cancellation)).Value.Items, one => one.RequestId == waiting.RequestId);
         foreach (var phone in phones)
             Assert.Null(await TouchAsync(phone));
         await account.UntilAsync("waiting", Final);

@@ -39,6 +39,9 @@ public static class AdminSignature
     /// <summary>False for the requests that take a key out of its enclaves, which nothing can undo.</summary>
     public static bool TakesPasskeys(Request request) => request is not (BackupKeyRequest or ImportKeyRequest);
 
+    /// <summary>True where a signature has the form of a passkey's. Nothing is verified.</summary>
+    public static bool IsAssertion(ReadOnlySpan<byte> signature) => signature.StartsWith(PasskeyAssertion.Tag);
+
     private static bool IsOfPasskey(KeyPolicy policy, RoleCertificate admin, ReadOnlySpan<byte> statement, ReadOnlySpan<byte> assertion)
     {
         foreach (var passkey in policy.OwnPasskeysOf(PolicyAdmin.Of(admin)))

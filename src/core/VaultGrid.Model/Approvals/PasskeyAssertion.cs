@@ -22,7 +22,7 @@ internal static class PasskeyAssertion
         BackupEligible = 0x08,
         BackedUp = 0x10;
 
-    private static ReadOnlySpan<byte> Tag => "VaultGrid/v1/webauthn\0"u8;
+    public static ReadOnlySpan<byte> Tag => "VaultGrid/v1/webauthn\0"u8;
 
     /// <summary>Why it does not count; null where it does.</summary>
     public static string? Fault(

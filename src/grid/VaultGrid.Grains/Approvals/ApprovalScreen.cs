@@ -110,7 +110,12 @@ internal sealed class ApprovalScreen(AuthoritiesView authorities, PolicyView pol
         if (passkey is not null && passkeys!.Check(request, passkey, certificate.Key, approval.Signature.Span).Refusal is { } unfit)
             return unfit;
         if (passkey is null && !AdminSignature.Approves(policy, certificate, request, approval.Signature.Span))
-            return new Refusal(RefusalCode.ApprovalInvalid, $"the signature of {admin.Identity} is not over this request");
+            return new Refusal(
+                RefusalCode.ApprovalInvalid,
+                AdminSignature.IsAssertion(approval.Signature.Span)
+                    ? $"this passkey of {admin.Identity} doesn't count for this request: enrol it for the key, or approve on your computer"
+                    : $"the signature of {admin.Identity} is not over this request"
+            );
         sightings.Note(certificate, time.GetUtcNow());
         return new Gathered(gathered.Approvals.Add(approval), gathered.Admins.Add(admin));
     }

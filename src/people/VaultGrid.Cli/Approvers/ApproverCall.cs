@@ -20,6 +20,9 @@ internal sealed class ApproverCall(Invocation run, HttpContext http, IApproverDo
 
     public byte[] Sign(byte[] statement) => door.Sign(http, statement);
 
+    /// <inheritdoc cref="IApproverDoor.CheckConcernsAsync"/>
+    public Task CheckConcernsAsync(Request request) => door.CheckConcernsAsync(Person, request);
+
     public string Route(string name) => (string)http.GetRouteValue(name)!;
 
     /// <summary>Null for a field that was left empty.</summary>

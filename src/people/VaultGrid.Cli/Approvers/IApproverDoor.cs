@@ -21,6 +21,9 @@ internal interface IApproverDoor
     /// <summary>The administrator who calls.</summary>
     Task<RoleCertificate> AdmitAsync(HttpContext http);
 
+    /// <summary>Refuses a request that the grid shows to this program, but that is not for this person to read.</summary>
+    Task CheckConcernsAsync(RoleCertificate person, Request request);
+
     /// <summary>The time for a statement. It stays the same where a call has to be repeated with its signature.</summary>
     DateTimeOffset Now(HttpContext http);
 

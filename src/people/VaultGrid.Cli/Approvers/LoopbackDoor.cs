@@ -33,6 +33,9 @@ internal sealed class LoopbackDoor(Invocation run, int port, RoleCertificate adm
                 new Refusal(RefusalCode.CallerUnauthenticated, "open the whole address that 'vaultgrid approver' printed at its last start")
             );
 
+    // The certificate that calls the grid is theirs.
+    public Task CheckConcernsAsync(RoleCertificate person, Request request) => Task.CompletedTask;
+
     public DateTimeOffset Now(HttpContext http) => run.Now;
 
     public byte[] Sign(HttpContext http, byte[] statement)

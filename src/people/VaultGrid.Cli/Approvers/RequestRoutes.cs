@@ -43,15 +43,17 @@ internal sealed class RequestRoutes
     }
 
     // The pages go on with the id in the status, and read a request again when its hash there changes.
-    private static async Task<PendingRequest> FetchAsync(ApproverCall call)
+    private async Task<PendingRequest> FetchAsync(ApproverCall call)
     {
         if (!RequestId.TryParse(call.Route("id"), out var id))
             throw CommandEndedException.Usage("this link has no request's id");
         var request = await PendingRequest.FetchAsync(call.Run, id);
+        if (!_rejectable.Has(call, request.Hash))
+            await call.CheckConcernsAsync(request.File.Request.Request);
         return request with { Status = request.Status! with { RequestId = id, Hash = request.Hash } };
     }
 
-    private static async Task<PendingRequest> FetchShownAsync(ApproverCall call, ShownHashes shown)
+    private async Task<PendingRequest> FetchShownAsync(ApproverCall call, ShownHashes shown)
     {
         var hash = shown.Of(call);
         var request = await FetchAsync(call);

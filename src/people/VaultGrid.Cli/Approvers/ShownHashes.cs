@@ -17,11 +17,13 @@ internal sealed class ShownHashes
         _shown[(call.Person.Identity.Uri, hash)] = true;
     }
 
+    public bool Has(ApproverCall call, Hash256 hash) => _shown.ContainsKey((call.Person.Identity.Uri, hash));
+
     /// <summary>The hash that the page has sent along with a decision.</summary>
     public Hash256 Of(ApproverCall call)
     {
         var hash = call.Hash("hash");
-        return _shown.ContainsKey((call.Person.Identity.Uri, hash))
+        return Has(call, hash)
             ? hash
             : throw CommandEndedException.Refused(
                 new Refusal(RefusalCode.StateConflict, "nothing was signed, since you were not shown this: reload the page, and read it")

@@ -5,6 +5,7 @@ using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.AspNetCore.Server.Kestrel.Https;
+using VaultGrid.Client;
 using VaultGrid.Model.Certificates;
 using VaultGrid.WebConsole;
 
@@ -42,6 +43,9 @@ internal sealed class PhoneDoor(Invocation run, string origin, IReadOnlyList<Rol
     }
 
     public Task<RoleCertificate> AdmitAsync(HttpContext http) => _gate.AdmitAsync(http);
+
+    public async Task CheckConcernsAsync(RoleCertificate person, Request request) =>
+        PhoneGate.CheckConcerns(person, (await ReadingContext.AskAsync(run.Grid, request, run.Cancellation)).InForce);
 
     public DateTimeOffset Now(HttpContext http) => PhoneGate.Now(http);
 

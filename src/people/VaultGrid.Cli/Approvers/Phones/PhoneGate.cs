@@ -39,6 +39,13 @@ internal sealed class PhoneGate(PhoneRoster roster, TimeProvider time)
         return phone.Person;
     }
 
+    /// <summary>Refuses a request unless one of its policies lists the person. The grid's word will do for that.</summary>
+    public static void CheckConcerns(RoleCertificate person, IEnumerable<ReadOnlyMemory<byte>> inForce)
+    {
+        if (!inForce.Any(utf8 => KeyPolicy.Parse(utf8.Span).Is(out var policy, out _) && policy.Admins.Contains(PolicyAdmin.Of(person))))
+            throw Refused(RefusalCode.RequestUnknown, $"the grid shows no policy by which {person.Identity} decides on this request");
+    }
+
     public static DateTimeOffset Now(HttpContext http) => http.Features.Get<Admitted>()!.Time;
 
     public static byte[] Sign(HttpContext http, byte[] statement)

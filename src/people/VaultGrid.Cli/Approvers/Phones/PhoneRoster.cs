@@ -14,6 +14,10 @@ internal sealed class PhoneRoster(Func<Task<List<EnrolledPhone>>> read, TimeProv
     private readonly Lock _gate = new();
     private Task<List<EnrolledPhone>>? _reading;
     private volatile Snapshot? _last;
+    private DateTimeOffset _restsUntil;
+
+    /// <summary>Between two readings. Every failed sign-in asks for one, and strangers must not use up the host's rate.</summary>
+    public TimeSpan Pause { get; init; } = TimeSpan.FromSeconds(5);
 
     /// <summary>Asks the grid again before it answers null: the quorum may have approved a moment ago.</summary>
     public async Task<EnrolledPhone?> FindAsync(Predicate<EnrolledPhone> isWanted)
@@ -30,10 +34,21 @@ internal sealed class PhoneRoster(Func<Task<List<EnrolledPhone>>> read, TimeProv
 
     private async Task<List<EnrolledPhone>> ReadAsync()
     {
-        var began = time.GetUtcNow();
-        var phones = await read();
-        _last = new Snapshot(began, phones);
-        return phones;
+        // More than a pause is left only where the clock was set back.
+        var left = _restsUntil - time.GetUtcNow();
+        if (left > TimeSpan.Zero && left <= Pause)
+            await Task.Delay(left, time);
+        try
+        {
+            var began = time.GetUtcNow();
+            var phones = await read();
+            _last = new Snapshot(began, phones);
+            return phones;
+        }
+        finally
+        {
+            _restsUntil = time.GetUtcNow() + Pause;
+        }
     }
 
     private sealed record Snapshot(DateTimeOffset Time, List<EnrolledPhone> Phones);
