@@ -66,8 +66,18 @@ internal static class Routine
         await world.SleepAsync(60);
         Demand((await StatusAsync("payee-1")).State == PaymentStates.Final, "the payment is not final");
 
-        var safety = (await grid.ListKeySafetyAsync(new(), default).OrSetback()).Items.Single();
-        Demand(safety.Backup == BackupStates.Tested, $"the backup is {safety.Backup}");
+        var phones = desk.Estate.Admins.Papers.Admins.Select(admin => new TestPhone(admin).Passkey);
+        await scene.Key.ChangeRoutinelyAsync(site, policy => policy.WithOwnPasskeys(phones).Following(policy, keepsRequests: true));
+        await DemandBackupAsync(BackupStates.Tested);
+        await scene.Key.ChangeRoutinelyAsync(site, policy => policy.WithOwnPasskeys([]).Following(policy, keepsRequests: false));
+        await DemandBackupAsync(BackupStates.Outdated);
+
+        async Task DemandBackupAsync(string state)
+        {
+            await world.SleepAsync(60);
+            var safety = (await grid.ListKeySafetyAsync(new(), default).OrSetback()).Items.Single();
+            Demand(safety.Backup == state, $"the backup is {safety.Backup}, not {state}");
+        }
 
         Task<PaymentStatus> StatusAsync(string id) => grid.Wallet.GetPaymentAsync(Desk.Treasury, id, default).OrSetback();
 
