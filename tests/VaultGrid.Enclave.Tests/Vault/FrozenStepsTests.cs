@@ -4,11 +4,11 @@ namespace VaultGrid.Enclave.Tests;
 
 /// <summary>
 /// Stores with steps beside them (<c>frozen/</c>). Format 4: a key that the file has, two that were added, a mark of the audit log. Format
-/// 9: a cluster's key that was added, and a limit that was drawn on. Every later version reads both files.
+/// 9: a cluster's key that was added, and a limit that was drawn on. Format 10: its tally. Every later version reads both files.
 /// </summary>
 public sealed class FrozenStepsTests
 {
-    [Theory, InlineData(StoreFormat.Steps), InlineData(StoreFormat.Changes)]
+    [Theory, InlineData(StoreFormat.Steps), InlineData(StoreFormat.Changes), InlineData(StoreFormat.Tallies)]
     public async Task A_store_is_read_with_its_steps(uint format)
     {
         var expected = await File.ReadAllTextAsync(Frozen($"store-{format}.txt"), TestContext.Current.CancellationToken);
