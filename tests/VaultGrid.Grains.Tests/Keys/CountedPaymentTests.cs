@@ -117,6 +117,8 @@ public sealed class CountedPaymentTests
             refusal!.Detail,
             StringComparison.Ordinal
         );
+        Assert.Equal(refusal.Detail, LimitAdvice.ForExpiry(refusal.Detail, DateTimeOffset.UnixEpoch.AddYears(200)));
+        Assert.Matches("paid now; it expires at 1970.*, before enough", LimitAdvice.ForExpiry(refusal.Detail, DateTimeOffset.UnixEpoch));
 
         Task<Outcome<RequestStatus>> SpendAsync(params uint[] indexes)
         {

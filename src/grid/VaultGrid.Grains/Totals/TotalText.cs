@@ -44,7 +44,7 @@ internal static class TotalText
     private static string WayOut(TotalView view, UInt256 amount)
     {
         if (view.FreeAt(amount) is { } time)
-            return $"waiting helps: enough is free at {UtcTime.Format(time)}";
+            return LimitAdvice.WaitUntil(time);
         return amount <= view.Limit.Most && view.Silent.Count > 0
             ? "bring all holders back, or pay less at once"
             : "waiting doesn't help: pay less at once, or raise the total";

@@ -330,7 +330,9 @@ internal sealed partial class PaymentSigning(
         ledger.ChangeAsync(payment.Id, current => current.Awaits(version) ? current.PerhapsSigned() : current);
 
     private Task<Payment> NoteAsync(Payment payment, PaymentVersion version, string detail) =>
-        ledger.ChangeAsync(payment.Id, current => current.Awaits(version) ? current with { Detail = detail } : current);
+        ledger.ChangeAsync(payment.Id, current =>
+            current.Awaits(version) ? current with { Detail = LimitAdvice.ForExpiry(detail, version.Expires) } : current
+        );
 
     private async Task<Payment> CloseAsync(Payment payment, PaymentVersion version, RequestReport report) =>
         report.State != RequestState.Done && await strangers.LookAndHoldAsync(payment) is { } held

@@ -1,9 +1,25 @@
+using VaultGrid.Model.Json;
+
 namespace VaultGrid.Model.Rules;
 
 /// <summary>What a silo adds to a refusal for lack of room in a total. It is only for callers who may see the key's policy.</summary>
 public static class LimitAdvice
 {
     private const string Opening = ": this takes ";
+    private const string Waiting = "waiting helps: enough is free at ";
+
+    /// <summary>The end of an advice where time makes room.</summary>
+    public static string WaitUntil(DateTimeOffset free) => Waiting + UtcTime.Format(free);
+
+    /// <summary>The sentence for a payment that can wait only until it expires.</summary>
+    public static string ForExpiry(string detail, DateTimeOffset expires)
+    {
+        ArgumentNullException.ThrowIfNull(detail);
+        var end = UtcTime.Format(expires);
+        return detail.Split(Waiting) is [var shortage, var free] && UtcTime.TryParse(free, out var time) && time >= expires
+            ? $"{shortage}it expires at {end}, before enough is free at {free}: raise the total, or cancel it and order anew then"
+            : detail;
+    }
 
     /// <summary>The refusal with advice, which begins with the amount that was asked for.</summary>
     public static Refusal Add(Refusal refusal, string advice)
