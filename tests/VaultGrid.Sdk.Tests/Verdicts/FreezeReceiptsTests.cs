@@ -14,7 +14,17 @@ public sealed class FreezeReceiptsTests
         Assert.Equal(isEnough ? [] : Members[3..], receipts.Unconfirmed.Select(one => one.Node));
     }
 
-    private static Outcome<StateStatement> AnswerOf(NodeId node)
+    [Theory, InlineData(null, "stop every signature"), InlineData("payouts", "stop client 'payouts'")]
+    public void The_summary_says_what_is_stopped(string? client, string expected)
+    {
+        var mark = new FreezeMark(client, 0);
+
+        var receipts = FreezeReceipts.Of(mark, Members[..3], Members.Select(node => (node, AnswerOf(node, mark))));
+
+        Assert.Contains(expected, receipts.Summary, StringComparison.Ordinal);
+    }
+
+    private static Outcome<StateStatement> AnswerOf(NodeId node, FreezeMark mark = default)
     {
         if (node.Index > 3)
             return new Refusal(RefusalCode.EnclaveDetached, "it is silent");
@@ -36,7 +46,7 @@ public sealed class FreezeReceiptsTests
             Root = default,
             Lists = [],
             Key = new StatedKey(birth, KeyStanding.Held) { Needed = 2, Holders = Members[..3] },
-            Freezes = [default],
+            Freezes = [mark],
         };
     }
 }

@@ -16,10 +16,14 @@ public sealed record FreezeReceipts(IReadOnlyList<NodeId> Confirmed, IReadOnlyLi
     public string Summary =>
         (StopsSigning, OthersAreTooFew) switch
         {
+            (true, _) when Client is not null =>
+                $"every holder has signed a receipt: that is enough to stop client '{Client}'; the key itself isn't frozen by this",
             (true, _) => "every holder has signed a receipt: that is enough to stop every signature",
             (_, true) => "the other holders are too few to sign, but that is not enough against a hostile silo with holders that lie",
             _ => "that is not enough: the holders without a receipt could sign for a hostile silo",
         };
+
+    private string? Client { get; init; }
 
     /// <summary>
     /// Asks for receipts without pins, so any certified enclave counts for its node. With pins, use
@@ -66,11 +70,10 @@ public sealed record FreezeReceipts(IReadOnlyList<NodeId> Confirmed, IReadOnlyLi
         var lacks = HoldersOf(keys, certified, answers).ToLookup(node => LackOf(node) is not null);
         List<NodeId> confirmed = [.. lacks[false]];
         List<NodeId> others = [.. lacks[true]];
-        return new(
-            confirmed,
-            others.ConvertAll(node => new UnconfirmedNode(node, LackOf(node)!)),
-            AreTooFew(others, confirmed.Count, keys)
-        );
+        return new(confirmed, others.ConvertAll(node => new UnconfirmedNode(node, LackOf(node)!)), AreTooFew(others, confirmed.Count, keys))
+        {
+            Client = mark.Client,
+        };
 
         string? LackOf(NodeId node)
         {
