@@ -143,11 +143,12 @@ public sealed class ApproverTests(LyingGrid grid, RunningApprover approver) : Ly
             price ETH 3000 USD {DateTime.UtcNow:yyyy-MM-dd}
             list book {Payee}
             list book 0x976EA74026E726554dB657fA54763abd0C3a0aa9
-            permit transfer to book each 100 USD fee 0.01 ETH by local
+            permit transfer to book each 100 USD total 500 USD in 1d fee 0.01 ETH by local
             """;
         await File.WriteAllTextAsync(User.PathOf("rules.txt"), rules, Cancel);
         await User.EnactAsync($"vaultgrid key create forms --cluster 1 {GridUser.Admins} --permit \"$C/client.pem\" --rules rules.txt");
         var key = $"keys/{(await Real.Client.GetKeyAsync(new ClusterId(1), KeyId.Parse("forms"), Cancel)).Value.Key}";
+        var limits = await approver.CallAsync($"{key}/limits");
         var freezes = KeepFreezesBack();
 
         var removal = await ChangesAsync("remove-payee", new() { ["address"] = Payee });
@@ -163,6 +164,7 @@ public sealed class ApproverTests(LyingGrid grid, RunningApprover approver) : Ly
         var client = (string?)(await approver.CallAsync(key))["clients"]![0];
         await approver.CallAsync($"{key}/freeze", new() { ["reason"] = "a leak", ["client"] = client });
 
+        Assert.Equal("500", (string?)limits["items"]![0]!["totals"]![0]!["total"]);
         Assert.Contains(Payee, removal, StringComparison.Ordinal);
         Assert.Contains("2900.5 USD", price, StringComparison.Ordinal);
         Assert.Equal("local", (string?)Assert.Single(freezes)["client"]);

@@ -55,6 +55,10 @@ internal static class Routine
         Demand(request.Id == kept.Request!.Request.Id, "the payment has another request");
         var context = await ReadingContext.AskAsync(grid, request, default);
         Demand(context.PolicyOf(request)?.Number < context.JudgeOf(request)?.Number, "approvers lack the request's own policy");
+        var document = (await grid.GetRequestAsync(request.Id, default).OrSetback()).Document?.ToArray();
+        var worth = RequestBrief.Of(request, document, context, []).Facts.Where(fact => fact.Label == "worth now");
+        var price = context.JudgeOf(request)!.Rules!.Prices[0].Worth;
+        Demand(worth.Any(fact => fact.Value.Contains($": {price} of", StringComparison.Ordinal)), "approvers see only the old price");
 
         desk.Chain.Ledger.IsCongested = true;
         await desk.Estate.Admins.ApproveAsync(desk.Estate.Home, request.Id);

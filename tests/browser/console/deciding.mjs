@@ -140,6 +140,7 @@ step('one approver freezes the key, two approve a payment, and it is paid once t
   await inspectLayout('approver-receipts');
 
   await visit(ada, `request/${id}`);
+  await sees('The key signs nothing until');
   await assertOnFirstScreen('approver-payment', [main.locator('h1'), main.locator('.recipient .address'), button('Approve')]);
   await approve();
   await visit(ben, `request/${id}`);
@@ -151,6 +152,7 @@ step('one approver freezes the key, two approve a payment, and it is paid once t
   await follow('Frozen: desk');
   await click('Lift');
   await enactProposal('the leak is closed', 'approver-lift', /the freeze of .+ is lifted/i);
+  await sees('Lift a freeze of the key desk');
   await until(`${ACCOUNT}/payments/17`, payment => ['included', 'final'].includes(payment.state));
   assert.equal(BigInt(await chain('eth_getBalance', SUPPLIER, 'latest')), 5n * 10n ** 17n);
 });

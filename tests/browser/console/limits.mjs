@@ -64,7 +64,7 @@ step('a list that nears its end needs somebody, and the page says what to do', a
 step('a freeze, a limit nearly used and a failing webhook need somebody', async () => {
   const [key] = (await rest('/v1/key-safety?name=treasury')).items;
   const freezes = [{ by: 'vaultgrid://admin/1', reason: 'a leak' }];
-  const total = { total: '3', unit: 'ETH', period: '1d', available: '0.1', percent: 96, nearlyUsed: true, frees: [] };
+  const total = { total: '3', unit: 'ETH', period: '1d', available: '0.1234567', percent: 96, nearlyUsed: true, frees: [] };
   const answers = {
     'GET /v1/key-safety?cached=true&limit=500': { items: [{ ...key, freezes }] },
     'GET /v1/key-limits?limit=500': { items: [{ keyId: 'treasury', totals: [total] }] },
@@ -75,6 +75,13 @@ step('a freeze, a limit nearly used and a failing webhook need somebody', async 
     await sees('treasury is frozen');
     await sees('nears its limit of 3 ETH in 1d');
     await sees('vaultgrid webhook test ledger');
+  });
+
+  await open('clusters');
+  await answering({ ...answers, 'GET /v1/webhooks': { status: 503, code: 'grid.unavailable', detail: 'no answer' } }, async () => {
+    await open('');
+    await sees('No news of webhooks');
+    await sees('0.1234 ETH can be paid now');
   });
 });
 

@@ -79,16 +79,22 @@ internal static class Inbox
                     ? new ReadingContext { InForce = inForce }
                     : await ReadingContext.AskAsync(run.Grid, request, run.Cancellation);
             var policy = context.JudgeOf(request);
-            var headline = RequestBrief.Of(request, file.Document, context, lines: []).Headline;
+            var brief = RequestBrief.Of(request, file.Document, context, lines: []);
             var json = RequestText.Json(file, run.Now, new RequestView(context));
             json.Insert(0, "id", id.ToString());
-            json["headline"] = headline;
+            json["headline"] = brief.Headline;
             json["approvers"] = new JsonArray([.. status.Approvers.Select(approver => (JsonNode)approver)]);
-            report.Field("  asks", headline);
+            report.Field("  asks", brief.Headline);
             if (WorthOf(request, file.Document, context.PolicyOf(request)) is { } worth)
             {
                 json["worth"] = worth;
                 report.Field("  worth", worth);
+            }
+
+            foreach (var now in brief.Facts.Where(fact => fact.Label == "worth now"))
+            {
+                json["worthNow"] = now.Value;
+                report.Field("  worth now", now.Value);
             }
 
             report

@@ -44,6 +44,8 @@ internal sealed class ApproverCommand : LeafCommand
                 )
                 : await ApproverHost.RunAsync(run, _phones.Open(run, run.Get(_port)), run.Get(_hours));
 
+        // What a person asks for here bears their name, and not that of a client whose certificate the shell names.
+        run.CallsAsAdmin = !run.IsGiven(CommonOptions.ClientCertificate);
         using var sitting = new Sitting(run, _admin);
         _ = Approver.CheckSigner(sitting.Signer, sitting.Key).OrEnd();
         var door = new LoopbackDoor(run, run.Get(_port) ?? DefaultPort, sitting.Signer, sitting.Key);

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using VaultGrid.Client;
+using VaultGrid.Client.Json;
 using VaultGrid.Model.Rules;
 using VaultGrid.WebConsole;
 
@@ -13,6 +14,7 @@ internal static class KeyRoutes
     public static void Map(ApproverRoutes routes)
     {
         routes.Get("/console/api/keys/{key}", ReadAsync);
+        routes.Get("/console/api/keys/{key}/limits", LimitsAsync);
         routes.Post("/console/api/keys/{key}/add-payee", call => ProposeAsync(call, WithPayee));
         routes.Post("/console/api/keys/{key}/remove-payee", call => ProposeAsync(call, WithoutPayee));
         routes.Post("/console/api/keys/{key}/price", call => ProposeAsync(call, WithPrice));
@@ -54,6 +56,15 @@ internal static class KeyRoutes
             ["phones"] = PhoneRoutes.Json(key.Policy),
             ["summary"] = JsonSerializer.SerializeToNode([.. PolicySummary.Of(key.Policy)], ReadingJson.Pages.SummaryLineArray),
         };
+    }
+
+    private static async Task<JsonNode> LimitsAsync(ApproverCall call)
+    {
+        var key = await AdministeredKeys.OfRouteAsync(call);
+        if (key.Policy.Rules is not { HasTotals: true })
+            return new JsonObject { ["items"] = new JsonArray() };
+        var told = await call.Run.Grid.ListKeyLimitsAsync(new KeyLimitsQuery { Key = key.Key }, call.Run.Cancellation).OrEnd();
+        return JsonSerializer.SerializeToNode(told, VaultGridJson.Answers.KeyLimitsPage)!;
     }
 
     private static JsonObject Json(ListedPayee payee) =>

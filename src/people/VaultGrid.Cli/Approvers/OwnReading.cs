@@ -35,6 +35,7 @@ internal static class OwnReading
             RequestReading.Of(file.Request, file.Document, view.Context, [.. lines, .. view.Warnings], isRead) with
             {
                 ComparedBy = view.ComparedBy,
+                SigningKey = (request as SignRequest)?.ExistingKey()?.ToString(),
 
                 // The grid could call a request closed just to be spared the checks.
                 IsApprovable = isRead && isVerified,

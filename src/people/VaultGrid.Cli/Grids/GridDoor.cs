@@ -115,7 +115,7 @@ internal sealed class GridDoor : IDisposable
 
     private static TlsIdentity OpenIdentity(Invocation run, GridSettings settings)
     {
-        if (string.IsNullOrEmpty(settings.ClientCertificate) && run.AdminIdentity is { } admin)
+        if ((run.CallsAsAdmin || string.IsNullOrEmpty(settings.ClientCertificate)) && run.AdminIdentity is { } admin)
             return admin();
         using var own = Own(run, settings);
         var identity = own.ForTls();

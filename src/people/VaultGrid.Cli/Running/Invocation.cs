@@ -74,6 +74,9 @@ internal sealed class Invocation : IDisposable
     /// <summary>Opens an administrator's own identity, which calls the grid where no client certificate is set up.</summary>
     public Func<TlsIdentity>? AdminIdentity { get; set; }
 
+    /// <summary>True where <see cref="AdminIdentity"/> calls the grid even though a client certificate is set up.</summary>
+    public bool CallsAsAdmin { get; set; }
+
     public TimeProvider Time { get; } = TimeProvider.System;
 
     /// <summary>Now, in whole seconds as documents have it.</summary>

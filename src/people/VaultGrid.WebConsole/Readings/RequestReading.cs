@@ -28,6 +28,9 @@ internal sealed record RequestReading(
     /// <summary>In the approver: the clients whose comparisons with their orders it has verified.</summary>
     public IReadOnlyList<string>? ComparedBy { get; init; }
 
+    /// <summary>In the approver: the hash of the key that is asked to sign.</summary>
+    public string? SigningKey { get; init; }
+
     /// <summary>In the approver: true where it would sign an approval of this reading.</summary>
     public bool IsApprovable { get; init; }
 

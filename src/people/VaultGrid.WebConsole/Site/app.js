@@ -63,12 +63,16 @@ async function show(event) {
   const route = routes.find(each => each.path === name);
   menu.ariaExpanded = 'false';
   main.ariaBusy = 'true';
+
+  // The page that is left stays in sight for a moment, and its Approve is for another request than the address names.
+  main.inert = true;
   closeDialog();
   announce('');
 
   const page = await pageOf(route, args, new URLSearchParams(query), signal);
   if (signal.aborted) return;
   fill(main, page).ariaBusy = 'false';
+  main.inert = false;
   document.title = `${main.querySelector('h1').textContent} · VaultGrid`;
   if (!event) return;
   scrollTo(0, 0);

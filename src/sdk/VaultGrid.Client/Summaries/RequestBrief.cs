@@ -89,6 +89,8 @@ public sealed record RequestBrief(
         var judge = context.JudgeOf(request);
         if (judge?.Keeps(request) is true)
             facts.Add(new SummaryLine("judged by", $"the later policy {judge.Number}, with its rules and prices, {GridsWord}"));
+        if (context.Status?.State is null or "open" && WorthNow(request, document, policy, judge) is { } worth)
+            facts.Add(new SummaryLine("worth now", $"{worth}, {GridsWord}"));
 
         var birth = request.ExistingKey() is { } key ? context.Birth(key) : null;
         if (birth is not null)
@@ -124,6 +126,16 @@ public sealed record RequestBrief(
             progress = progress with { Hindrance = last.Detail };
         var rejecters = (status.Rejections ?? []).Select(rejection => rejection.By).ToHashSet();
         return progress with { Waiting = [.. progress.Waiting.Where(admin => !rejecters.Contains(admin.Identity))] };
+    }
+
+    // It stands beside the worth under the request's own policy, which the grid can't forge. Null where the two are the same.
+    private static string? WorthNow(Request request, byte[]? document, KeyPolicy? own, KeyPolicy? judge)
+    {
+        if (request is not SignRequest sign || judge?.Keeps(request) is not true)
+            return null;
+        var effects = RequestReadings.Of(sign, document, judge.Book).SelectMany(reading => reading.Effects).ToList();
+        var worth = MoneyText.Of(effects, judge.Rules);
+        return worth == MoneyText.Of(effects, own?.Rules) ? null : worth;
     }
 
     private static bool Replaces(Request request) =>

@@ -27,6 +27,9 @@ public sealed class RunningApprover(LyingGrid grid) : IAsyncLifetime
         start.Environment["VAULTGRID_CONTEXT"] = _user.PathOf("context.json");
         foreach (var name in new[] { "VAULTGRID_GRID", "VAULTGRID_AUTHORITIES", "VAULTGRID_PINS" })
             start.Environment[name] = _user.Environment[name];
+
+        // A client's certificate that the shell names is not used.
+        start.Environment["VAULTGRID_CLIENT_CERT"] = "missing.pem";
         _process = Process.Start(start)!;
         Address = new Uri((await _process.StandardOutput.ReadLineAsync())!.Split(' ')[^1]);
     }

@@ -4,19 +4,24 @@ import { differences } from '../requests/brief.js';
 import { hearsay } from '../requests/hearsay.js';
 import { headline } from '../requests/listing.js';
 import { consequence } from '../requests/reasons.js';
-import { action, button, closeDialog, form, openDialog } from '../ui/controls.js';
+import { action, button, form, openDialog } from '../ui/controls.js';
 import { h } from '../ui/dom.js';
-import { aside, badge, link, notice, warning } from '../ui/layout.js';
+import { aside, badge, failure, link, notice, warning } from '../ui/layout.js';
 import { address, count } from '../ui/text.js';
 import { reasonField } from './forms.js';
 
 async function send({ status, reading, refresh }, verb, typed) {
+  // By the time of the answer this dialog may be closed, and another open.
+  const dialog = document.querySelector('dialog[open]');
   try {
     await post(`/console/api/requests/${status.requestId}/${verb}`, { ...typed, hash: reading.hash });
-    closeDialog();
-  } finally {
+  } catch (problem) {
     await refresh();
+    if (dialog.open) throw problem;
+    return openDialog('Your answer was not confirmed', h('p', {}, headline({ reading })), failure(problem));
   }
+  dialog.close();
+  await refresh();
 }
 
 // The key is unlocked, so one stray click must not sign.

@@ -26,7 +26,7 @@ export const expiryName = expiry => EXPIRY_NAMES[expiry.kind] ?? expiry.kind;
 export const askExpiries = async () => (await optional(get('/v1/expiries', { limit: 500 })))?.items ?? [];
 
 // One need for all that the same step cures.
-function expiryNeeds(expiries) {
+export function expiryNeeds(expiries) {
   const due = expiries.filter(expiry => expiry.stage !== 'later');
   const cureOf = expiry => `${expiry.kind} ${expiry.remedy}`;
   return [...new Set(due.map(cureOf))].map(cure => {
@@ -55,7 +55,7 @@ const OPEN_GRID = {
   about: 'Every client may ask for everything.',
 };
 
-export const gridNeeds = (grid, nodes, expiries) => [
+export const gridNeeds = (grid, nodes) => [
   nodeNeed(
     nodes.filter(node => node.phase === 'detached'),
     'Nodes that do not answer',
@@ -65,6 +65,5 @@ export const gridNeeds = (grid, nodes, expiries) => [
     'Nodes that raised an alarm',
   ),
   siteNeed(grid.sites),
-  ...expiryNeeds(expiries),
   grid.rights === 'open' && OPEN_GRID,
 ];

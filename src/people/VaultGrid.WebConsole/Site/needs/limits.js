@@ -1,5 +1,6 @@
 // Totals that are nearly used.
 import { all, optional } from '../api.js';
+import { rounded } from '../decimals.js';
 import { badge } from '../ui/layout.js';
 import { said } from '../ui/text.js';
 import { relative } from '../ui/time.js';
@@ -11,7 +12,7 @@ const limitNeed = (key, { total, unit, period, onFees, available, percent, frees
   icon: 'pulse',
   path: 'keys',
   title: said(`Key ${key.keyId} nears its limit of ${total} ${unit} in ${period}${onFees ? ' on fees' : ''}`),
-  about: [said(`${available} ${unit}`), ' can be paid now.', next && [' More is free ', relative(next.at), '.']],
+  about: [said(`${rounded(available)} ${unit}`), ' can be paid now.', next && [' More is free ', relative(next.at), '.']],
   badges: badge(`${percent} % used`, 'warn'),
 });
 

@@ -1,6 +1,6 @@
 // The desk's first page: what needs somebody, the balances, and then how the grid is doing.
 import { clustersOf, get, optional } from '../api.js';
-import { askExpiries, gridNeeds } from '../needs/grid.js';
+import { askExpiries, expiryNeeds, gridNeeds } from '../needs/grid.js';
 import { askSafety, keyNeeds } from '../needs/keys.js';
 import { askLimits, limitNeeds } from '../needs/limits.js';
 import { needList } from '../needs/list.js';
@@ -13,7 +13,7 @@ import { h } from '../ui/dom.js';
 import { aside, badge, card, columns, heading, link, linkButton, notice, row, spread, toneOf } from '../ui/layout.js';
 import { later } from '../ui/live.js';
 import { right, table } from '../ui/table.js';
-import { count, said } from '../ui/text.js';
+import { count, said, sentence } from '../ui/text.js';
 import { canPayFrom, chainNames, listAccounts, withBalances } from '../wallet/accounts.js';
 import { balanceTiles, isIncomplete, totals } from '../wallet/balances.js';
 import { phaseOf } from '../words.js';
@@ -27,27 +27,28 @@ async function askGrid() {
   return { grid, clusters: await clustersOf(grid) };
 }
 
-const askNeeds = caller =>
-  Promise.all([
-    askGrid(),
-    askOpenRequests(caller),
-    askAccounts(),
-    askExpiries(),
-    askSafety({ cached: true }),
-    askLimits(),
-    askWebhooks(),
-  ]);
+const unknown = (what, problem) => ({ tone: 'warn', icon: 'alert', title: `No news of ${what}`, about: sentence(problem.message) });
 
-function drawNeeds([{ grid, clusters }, open, wallet, expiries, keys, limits, webhooks]) {
-  const nodes = clusters.flatMap(cluster => cluster.nodes);
-  return needList([
-    ...gridNeeds(grid, nodes, expiries),
-    ...requestNeeds(open, blockedPayments(wallet)),
-    ...walletNeeds(wallet),
-    ...keyNeeds(keys),
-    ...limitNeeds(limits),
-    ...webhookNeeds(webhooks),
-  ]);
+async function askGridNeeds() {
+  const { grid, clusters } = await askGrid();
+  return gridNeeds(grid, clusters.flatMap(cluster => cluster.nodes));
+}
+
+// A source that fails becomes one entry, and hides no other.
+async function askNeeds(caller) {
+  const wallet = askAccounts();
+  const blocked = wallet.then(blockedPayments, () => []);
+  const sources = {
+    'the grid': askGridNeeds(),
+    'what expires': askExpiries().then(expiryNeeds),
+    requests: askOpenRequests(caller).then(async open => requestNeeds(open, await blocked)),
+    'the wallet': wallet.then(walletNeeds),
+    keys: askSafety({ cached: true }).then(keyNeeds),
+    totals: askLimits().then(limitNeeds),
+    webhooks: askWebhooks().then(webhookNeeds),
+  };
+  const asked = Object.entries(sources).map(([what, needs]) => needs.catch(problem => unknown(what, problem)));
+  return (await Promise.all(asked)).flat();
 }
 
 function drawBalances({ items: accounts, next }, chainName) {
@@ -98,7 +99,7 @@ function drawActivity([{ clusters }, recent]) {
 }
 
 export default async function ({ caller, rights, live }) {
-  const needs = later(live(() => askNeeds(caller), drawNeeds, NEEDS_EVERY_MS));
+  const needs = later(live(() => askNeeds(caller), needList, NEEDS_EVERY_MS));
   const activity = later(live(askActivity, drawActivity, OTHERS_EVERY_MS));
   return [
     heading('Overview'),

@@ -4,6 +4,8 @@ import { askDeposits, depositCard } from '../approver/deposits.js';
 import { keyPath } from '../approver/forms.js';
 import { askFreezes, freezeButton, freezeCard } from '../approver/freezing.js';
 import { payeeCard, priceCard } from '../approver/payees.js';
+import { askTotals } from '../approver/standing.js';
+import { totalsTable } from '../keys/totals.js';
 import { phoneCard } from '../phones/card.js';
 import { summary } from '../requests/brief.js';
 import { hearsayCard, legend } from '../requests/hearsay.js';
@@ -42,14 +44,16 @@ async function one({ args: [named], caller, live }) {
   if (key.problem) return unverified(named, key.problem);
   const askHeld = async () => (await Promise.all(['refused', 'waiting'].map(state => askDeposits(key, state)))).flat();
 
-  // Neither of these may keep anybody from freezing.
+  // None of these may keep anybody from freezing.
   const freezes = live(() => askFreezes(key), all => all.map(freeze => freezeCard(key, freeze)), EVERY_MS);
   const deposits = live(askHeld, (held, refresh) => depositCard(key, held, caller, refresh), EVERY_MS);
+  const totals = live(() => askTotals(key), limits => limits && hearsayCard('Totals', totalsTable(limits)), EVERY_MS);
   const refresh = () => freezes.then(region => region.refresh(), failure);
   return [
     spread(heading(said(key.name), `Policy ${key.policy.number}, verified against your pins.`), freezeButton(key, refresh)),
     later(freezes),
     later(deposits),
+    later(totals),
     payeeCard(key),
     priceCard(key),
     phoneCard(key),

@@ -1,6 +1,7 @@
 // One request: what it asks, the buttons that answer it, and where it stands.
 import { get } from '../api.js';
 import { ownDecision } from '../approver/decision.js';
+import { askStanding, standingCards } from '../approver/standing.js';
 import { isApprover } from '../host.js';
 import { approvers, nameOf } from '../requests/approvers.js';
 import { brief, lines } from '../requests/brief.js';
@@ -23,7 +24,7 @@ async function ask(id) {
     read(status),
     !isApprover && status.action === 'sign' && get(`/v1/wallet/requests/${id}`).catch(() => null),
   ]);
-  return { status, reading, payment };
+  return { status, reading, payment, ofKey: status.state === 'open' && (await askStanding(reading)) };
 }
 
 function news({ status, payment }) {
@@ -52,12 +53,12 @@ const fingerprint = hash =>
   );
 
 function draw(request) {
-  const { status, reading, payment } = request;
+  const { status, reading, payment, ofKey } = request;
   const technical = [{ label: 'request', value: status.requestId }, ...reading.details];
   const buttons = isApprover ? ownDecision(request) : decision(request);
   const asked = h('section', { class: 'card brief' }, ending(request), brief(request), buttons);
   const people = approvers(status, reading, Boolean(payment));
-  const standing = stack(people, payment && paymentCard(payment), requestCard(status));
+  const standing = stack(people, ofKey && standingCards(ofKey), payment && paymentCard(payment), requestCard(status));
   return [columns(asked, standing), fold('Technical details', fingerprint(reading.hash), lines(technical))];
 }
 

@@ -14,7 +14,7 @@ const DIFFERENCE_TONES = { added: 'good', removed: 'bad', changed: 'warn', loose
 // The label decides where the grid's word is looked for. Other values may be a requester's signed text, which is shown whole.
 function fact({ label, value }) {
   if (label === 'payee' || label === 'payees') return [label, standing(value)];
-  return [label, /^(account|asked by|admins of .+)$/.test(label) ? wholly(value) : said(value)];
+  return [label, /^(account|asked by|judged by|worth now|admins of .+)$/.test(label) ? wholly(value) : said(value)];
 }
 
 export const lines = some => facts(some.map(fact));

@@ -23,9 +23,10 @@ export function approvalsInShort({ state, approvals, reading }) {
   return progress.missing === 0 ? 'Has its approvals' : `${given} of ${count(given + progress.missing, 'approval')}`;
 }
 
-/** What it is worth at its policy's prices, such as "1500 USD". */
+/** What it is worth at the prices that will judge it, such as "1500 USD". */
 export function worthBadge({ reading }) {
-  const line = reading?.facts.find(fact => fact.label === 'worth')?.value;
+  const valueOf = label => reading?.facts.find(fact => fact.label === label)?.value;
+  const line = valueOf('worth now') ?? valueOf('worth');
   const [, sum, rest] = /^(\S+ \S+) at the policy's prices \(.*\)(.*)$/.exec(line) ?? [];
   return sum && badge(said(sum + rest), 'plain');
 }

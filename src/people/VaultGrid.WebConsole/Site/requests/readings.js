@@ -4,6 +4,7 @@ import { jsonOf } from '../bytes.js';
 import { isApprover } from '../host.js';
 
 const READINGS_KEPT = 500;
+const OPEN_KEPT_MS = 60_000;
 const EFFECTS = ['transfer', 'allowance', 'revocation', 'delegation', 'ownership', 'deployment', 'message', 'call'];
 const AMOUNT = /^(?<value>\S+) (?<asset>.+)$/;
 const PAYEE = /^(?:(?<name>[^()]+) \((?<named>\w+)\)|(?<bare>\w+)), (?<standing>.+)$/;
@@ -34,10 +35,13 @@ async function ask(id) {
   };
 }
 
-/** The reading of a request in this status. It costs the relay many calls, so it is asked again only when the status changes. */
+/** The reading of a request in this status. It costs the relay many calls, so it is kept until the status changes. */
 export async function read(status) {
-  const { requestId, hash, state, changed, approvers, approverKeys } = status;
-  const key = [requestId, hash, state, changed, approvers, approverKeys].join();
+  const { requestId, hash, state, changed, approvers, approverKeys, refusal } = status;
+
+  // A key gets new prices and rules without a change of its open requests.
+  const period = state === 'open' && Math.floor(performance.now() / OPEN_KEPT_MS);
+  const key = [requestId, hash, state, changed, approvers, approverKeys, refusal?.detail, period].join();
   if (kept.size > READINGS_KEPT) kept.clear();
   if (kept.has(key)) return kept.get(key);
   const reading = await ask(status.requestId);

@@ -1,0 +1,42 @@
+// What can hold a payment up whatever its approvals: its key's freezes and totals. All of it is the grid's word.
+import { get, orProblem } from '../api.js';
+import { hearsayCard } from '../requests/hearsay.js';
+import { amount } from '../ui/amounts.js';
+import { h } from '../ui/dom.js';
+import { aside, notice } from '../ui/layout.js';
+import { said } from '../ui/text.js';
+import { keyPath } from './forms.js';
+import { askFreezes, frozen, whyFrozen } from './freezing.js';
+
+const PATIENCE_MS = 3000;
+
+const asked = new WeakMap();
+
+/** Undefined for a key without totals. */
+export const askTotals = async key => (await get(`${keyPath(key)}/limits`)).items[0];
+
+/** Asks once for each reading. A slow answer doesn't hold the page up: a later call gets it. */
+export function askStanding(reading) {
+  if (!reading.isApprovable || !reading.signingKey) return null;
+  const key = { key: reading.signingKey };
+  if (!asked.has(reading)) asked.set(reading, Promise.all([askFreezes(key), askTotals(key)].map(orProblem)));
+  return Promise.race([asked.get(reading), new Promise(resolve => setTimeout(resolve, PATIENCE_MS))]);
+}
+
+const freezeCard = freeze =>
+  hearsayCard(
+    frozen(freeze),
+    notice('bad', whyFrozen(freeze)),
+    !freeze.client && aside('The key signs nothing until its quorum lifts the freeze. You can approve meanwhile.'),
+  );
+
+const room = ({ available, total, unit, onFees, period, permit }) => [
+  h('p', {}, amount(available, unit), ' of ', amount(total, unit), onFees ? ' for fees in ' : ' in ', said(period)),
+  aside(said(permit)),
+];
+
+export const standingCards = ([freezes, limits]) => [
+  freezes.problem ? aside('It is not known now whether the key is frozen.') : freezes.map(freezeCard),
+  limits?.problem && aside('It is not known now what is left of the key’s totals.'),
+  limits?.totals?.length > 0 && hearsayCard('Left of the key’s totals', limits.totals.map(room)),
+];
