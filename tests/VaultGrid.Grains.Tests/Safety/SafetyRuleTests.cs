@@ -160,7 +160,7 @@ public sealed class SafetyRuleTests
         var keys = Enumerable
             .Range(0, 5000)
             .Select(number => Key($"key-{number}", KeySafety.AtRisk))
-            .Append(Key("last", KeySafety.Missing));
+            .Append(Key("last", KeySafety.Missing) with { Freezes = new([new FreezeReport(default, new(1), new(""), Now)]) });
         var time = new ManualTime(Now);
         var instruments = new SafetyInstruments(meters, time);
         time.Advance(TimeSpan.FromHours(1));
@@ -168,9 +168,10 @@ public sealed class SafetyRuleTests
         time.Advance(TimeSpan.FromMinutes(11));
         listener.RecordObservableInstruments();
 
-        Assert.Equal(3 + (2 * SafetyInstruments.MaxNamedKeys), samples.Count);
+        Assert.Equal(3 + (3 * SafetyInstruments.MaxNamedKeys), samples.Count);
         Assert.Contains(("vaultgrid.safety.keys", KeySafety.AtRisk, 5000), samples);
         Assert.Contains(("vaultgrid.safety.spare_holders", "last", -1), samples);
+        Assert.Contains(("vaultgrid.safety.freezes", "last", 1), samples);
         Assert.Equal(660, age);
     }
 
