@@ -26,7 +26,8 @@ internal sealed class EnclaveWire(World world, TimeProvider silo, SimulatedEncla
                 or EnclaveCallKind.Ping
                 or EnclaveCallKind.AuditEntries
                 or EnclaveCallKind.DescribeShare
-                or EnclaveCallKind.Ledgers or EnclaveCallKind.Freezes
+                or EnclaveCallKind.Ledgers
+                or EnclaveCallKind.Freezes
             )
         )
             world.OnActed();

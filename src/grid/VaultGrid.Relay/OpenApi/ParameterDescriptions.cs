@@ -48,7 +48,7 @@ internal static class ParameterDescriptions
             "awaits" => ("Only open requests on which this administrator, or `anybody`, has yet to decide.", Text("vaultgrid://admin/1")),
             "domain" => ("A Domain's id.", TextForms.SchemaOf<DomainId>()),
             "freezes" => ("`true` has the key's freezes stated too.", new OpenApiSchema { Type = JsonSchemaType.Boolean }),
-"first" => ("The size of the earlier log, for a proof of consistency.", Number(0)),
+            "first" => ("The size of the earlier log, for a proof of consistency.", Number(0)),
             "key" when NamesKeysByHash(operation) => ("A key hash: that of the key's creation record.", TextForms.SchemaOf<Hash256>()),
             "key" or "name" => ("A key's name.", TextForms.SchemaOf<KeyId>()),
             "limit" => ("The most items on a page; 50 if left out.", Number(1, PageQuery.LimitMax)),
