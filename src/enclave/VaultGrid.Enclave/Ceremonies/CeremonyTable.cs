@@ -76,7 +76,7 @@ internal sealed partial class CeremonyTable(
         var state = context.State;
         if (!Find(call.Ceremony, state).Is(out var live, out var refusal))
             return refusal;
-        if (LetterCover.Take(call.Messages, live.Key, () => PoliciesOf(live.Key, state), context) is { } unstored)
+        if (LetterCover.Take(call.Messages, live, () => PoliciesOf(live.Key, state), context) is { } unstored)
             return unstored;
 
         long turn;

@@ -9,10 +9,10 @@ internal static class LetterCover
     // As long as the name of a session key, which stands here otherwise: an earlier enclave takes the letter for a lost one.
     private static readonly Hash256 Tag = Hash256.Of("frozen-letter", []);
 
-    /// <summary>The cover of the letters that this enclave sends now. A refresh gives nobody a first share, and needs none.</summary>
+    /// <summary>The cover of the letters that this enclave sends now.</summary>
     public static byte[] For(LiveCeremony ceremony, VaultState state)
     {
-        if (ceremony.Plan.Kind == CeremonyKind.Refresh || state.FreezesOf(ceremony.Key) is not { IsEmpty: false } freezes)
+        if (!IsUsedIn(ceremony) || state.FreezesOf(ceremony.Key) is not { IsEmpty: false } freezes)
             return [];
         var writer = new WireWriter().Hash(Tag);
         FreezeSet.Write(writer, freezes.Fitting());
@@ -31,9 +31,16 @@ internal static class LetterCover
 
     /// <summary>Stores the freezes that came, before any letter is opened. False ones are passed over: a member may lie.</summary>
     /// <returns>A refusal while a step waits for witnesses; the call is then made again.</returns>
-    public static Refusal? Take(IEnumerable<CeremonyMessage> messages, Hash256 key, Func<PolicyChain?> findPolicies, CallContext context)
+    public static Refusal? Take(
+        IEnumerable<CeremonyMessage> messages,
+        LiveCeremony ceremony,
+        Func<PolicyChain?> findPolicies,
+        CallContext context
+    )
     {
-        foreach (var freeze in messages.SelectMany(message => Read(message.Body.Span).Freezes.OfKey(key).All).Distinct())
+        if (!IsUsedIn(ceremony))
+            return null;
+        foreach (var freeze in messages.SelectMany(message => Read(message.Body.Span).Freezes.OfKey(ceremony.Key).All).Distinct())
         {
             if (findPolicies() is not { } policies)
                 break;
@@ -46,4 +53,7 @@ internal static class LetterCover
 
         return null;
     }
+
+    // A refresh gives nobody a first share.
+    private static bool IsUsedIn(LiveCeremony ceremony) => ceremony.Plan.Kind != CeremonyKind.Refresh;
 }
