@@ -1,3 +1,4 @@
+using VaultGrid.Chain.Evm;
 using VaultGrid.Crypto.Ethereum;
 using VaultGrid.Enclave.Contracts;
 using VaultGrid.Model.Rules;
@@ -63,7 +64,7 @@ internal sealed class TotalView
 
     public UInt256 SpentAt(DateTimeOffset time) =>
         IsDealt
-            ? _counts.Select(one => one.Count.Tally.SumAt(time)).Aggregate(Sum).Divide((ulong)Signers, out _)
+            ? _counts.Select(one => one.Count.Tally.SumAt(time)).Aggregate(Saturating.Plus).Divide((ulong)Signers, out _)
             : _settled.Counts.Max(count => count.Tally.SumAt(time));
 
     /// <summary>The most that one signature could take, if the same holders answer and nothing else is paid.</summary>
@@ -92,6 +93,4 @@ internal sealed class TotalView
 
         return low < Changes.Count ? Changes[low] : null;
     }
-
-    private static UInt256 Sum(UInt256 one, UInt256 other) => one.TryAdd(other, out var sum) ? sum : UInt256.MaxValue;
 }
