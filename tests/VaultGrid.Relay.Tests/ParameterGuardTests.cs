@@ -79,7 +79,7 @@ public sealed partial class ParameterGuardTests(RelayFixture fixture) : IClassFi
             "path" => "m",
             "account" or "payment" => "main",
             "request" or "chain" or "domain" => "0b5f3c1e-9a67-4c58-8e7f-1d2c3b4a5968",
-            "key" when !path.Split('/').Any(step => step is "door" or "shared-keys" or "screenings") => "main",
+            "key" when !path.Split('/').Any(step => step is "door" or "shared-keys" or "screenings" or "freezes") => "main",
             _ => Hash256.Sha256([1]).ToString(),
         };
 

@@ -9,13 +9,14 @@ public sealed class PlanTests
         Assert.All(Enumerable.Range(0, 100).Select(Plan.Draw), plan => Assert.Equal(plan.Steps, Plan.Parse(plan.ToString()).Steps));
 
     [Fact]
-    public void Few_seeds_draw_every_kind_of_step_but_the_scripted_ones()
+    public void Few_seeds_draw_every_kind_of_step_and_listed_lives_have_the_scripted_ones()
     {
         var seeds = Enumerable.Range(0, 200).Concat(Enumerable.Range(900_000, 200));
         var drawn = seeds.SelectMany(seed => Plan.Draw(seed).Steps, (_, step) => step.Kind);
-        var undrawn = StepKinds.Work.Concat(StepKinds.Mishaps).Except(drawn);
+        var undrawn = StepKinds.Work.Concat(StepKinds.Mishaps).Except(drawn).ToList();
 
-        Assert.Equal(["veto-restore", "mine-first-version"], undrawn.Select(kind => kind.Name));
+        Assert.All(undrawn, kind => Assert.Equal(0, kind.Weight));
+        Assert.Empty(undrawn.Except(ListedLife.All().SelectMany(life => life.Plan.Steps, (_, step) => step.Kind)));
     }
 
     [Theory]
