@@ -1,4 +1,5 @@
 using VaultGrid.Cli.Backups;
+using VaultGrid.Cli.Guides.Places;
 using VaultGrid.Client;
 
 namespace VaultGrid.Cli.Doctor.Checks;
@@ -32,7 +33,7 @@ internal static class BackupCheck
     // The grid can't know whether a new policy has reached the backup's files.
     private static List<Finding> ExamineRecovery(SiteSurvey site)
     {
-        const string Update = "run 'vaultgrid key backup update recovery'";
+        const string Update = $"run 'vaultgrid key backup update {OwnDirectory.Kit}'";
         try
         {
             var behind =

@@ -15,19 +15,27 @@ internal static class WebhookCheck
         var subject = $"webhook {webhook.Name}";
         return webhook switch
         {
-            { State: WebhookStates.Disabled } => Finding.Warning(subject, $"disabled: {webhook.Detail}", MendAnd("enable")),
+            { State: WebhookStates.Disabled } => Finding.Warning(
+                subject,
+                $"disabled: {webhook.Detail}",
+                $"mend that, and run 'vaultgrid webhook enable {webhook.Name}'"
+            ),
             { State: WebhookStates.Paused } => Finding.Warning(
                 subject,
                 $"paused: {webhook.Detail}",
                 "give its owner the right back, or remove it"
             ),
-            { Problem: { } problem } => Finding.Warning(subject, $"events don't arrive: {problem}", MendAnd("test")),
-            { Failed: > 0 } => Finding.Warning(subject, $"events given up: {webhook.Failed}", Run("resend")),
+            { Problem: { } problem } => Finding.Warning(
+                subject,
+                $"events don't arrive: {problem}",
+                $"mend that, and run 'vaultgrid webhook test {webhook.Name}'"
+            ),
+            { Failed: > 0 } => Finding.Warning(
+                subject,
+                $"events given up: {webhook.Failed}",
+                $"run 'vaultgrid webhook resend {webhook.Name}'"
+            ),
             _ => Finding.Ok(subject, "no failure is known"),
         };
-
-        string Run(string verb) => $"run 'vaultgrid webhook {verb} {webhook.Name}'";
-
-        string MendAnd(string verb) => $"mend that, and {Run(verb)}";
     }
 }
