@@ -48,7 +48,7 @@ public sealed class EthereumSpendTests(LiveGrid live)
     {
         using var desk = new Desk(live.Grid);
         var rules =
-            $"token eip155:{Chain}/coin ETH 18\n\npermit transfer each 0.1 ETH fee 0.01 ETH by local\npermit transfer total 30 ETH in 1d\n";
+            $"token eip155:{Chain}/coin ETH 18\n\npermit transfer each 0.1 ETH fee 0.01 ETH by local\npermit transfer total 10 ETH in 1d\n";
         var ruled = desk.Place("rules.txt", Encoding.UTF8.GetBytes(rules));
         _ = await desk.ShareAsync("shared-ruled", $"--rules {ruled} --permit \"$VAULTGRID_CLIENT_CERT\"");
 
@@ -58,7 +58,7 @@ public sealed class EthereumSpendTests(LiveGrid live)
         _ = await desk.RunAsync($"vaultgrid {Order("large", Pay(1, 9000))} --purpose test --out large.json");
         await RefusedAsync(() => desk.RunAsync("vaultgrid sign large.json --own-call --json"));
 
-        // Each of the four holders may sign for a third of the total.
+        // The four holders sign up to the total, which is more than the third that each allows alone.
         await RefusedAsync(() => desk.DoAsync(Order("huge", Pay(1, 11_000)), "sign"));
         var faster = Pay(1, 9000, price: 20);
         var replace = $"sign --replace {desk.Place("faster.json", TransactionJson.Write(faster))}";

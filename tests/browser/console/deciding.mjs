@@ -50,10 +50,10 @@ async function approve() {
 }
 
 /** Ada sends the open form and approves its request, which Ben finds in his inbox. */
-async function enactProposal(reason, name, shows) {
+async function enactProposal(reason, name, ...shown) {
   await dialog.getByLabel('Reason').fill(reason);
   await navigate(() => click('Ask the quorum'));
-  await sees(shows);
+  for (const text of shown) await sees(text);
   await inspectLayout(name);
   await approve();
   await sees('You have approved it');
@@ -151,8 +151,7 @@ step('one approver freezes the key, two approve a payment, and it is paid once t
   await inspectLayout('approver-inbox');
   await follow('Frozen: desk');
   await click('Lift');
-  await enactProposal('the leak is closed', 'approver-lift', /the freeze of .+ is lifted/i);
-  await sees('Lift a freeze of the key desk');
+  await enactProposal('the leak is closed', 'approver-lift', /the freeze of .+ is lifted/i, 'Lift a freeze of the key desk');
   await until(`${ACCOUNT}/payments/17`, payment => ['included', 'final'].includes(payment.state));
   assert.equal(BigInt(await chain('eth_getBalance', SUPPLIER, 'latest')), 5n * 10n ** 17n);
 });
