@@ -8,11 +8,15 @@ internal sealed class SimulatedClock(DateTimeOffset start, Action<long> onMoved)
     // Task.Delay cuts to whole milliseconds: whoever then waits for the rest would never let the clock move.
     private const long Lateness = TimeSpan.TicksPerMillisecond;
 
+    // A whole wait below a millisecond sets no timer, and spins on the clock. Orleans's reminders draw one now and then.
+    private const int ReadsOfASpin = 1_000_000;
+
     // The finaliser's thread disposes timers too.
     private readonly Lock _gate = new();
     private readonly PriorityQueue<Alarm, (long Ticks, long Setting)> _due = new();
     private long _now = start.UtcTicks;
     private long _settings;
+    private int _readsInTurn;
     private bool _isRunning;
     private bool _isHeld;
 
@@ -20,7 +24,12 @@ internal sealed class SimulatedClock(DateTimeOffset start, Action<long> onMoved)
 
     public TimeSpan Elapsed => GetUtcNow() - start;
 
-    public override DateTimeOffset GetUtcNow() => new(_now, TimeSpan.Zero);
+    public override DateTimeOffset GetUtcNow()
+    {
+        if (++_readsInTurn % ReadsOfASpin == 0)
+            _now += Lateness;
+        return new(_now, TimeSpan.Zero);
+    }
 
     public override long GetTimestamp() => _now;
 
@@ -64,6 +73,7 @@ internal sealed class SimulatedClock(DateTimeOffset start, Action<long> onMoved)
     {
         if (!_isRunning)
             return;
+        _readsInTurn = 0;
         if (ThreadPool.PendingWorkItemCount == 0)
             RingOrYield();
         ThreadPool.UnsafeQueueUserWorkItem(this, preferLocal: false);
