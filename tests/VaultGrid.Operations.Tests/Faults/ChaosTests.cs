@@ -10,7 +10,6 @@ namespace VaultGrid.Operations.Tests.Faults;
 [Slow]
 public sealed class ChaosTests(ITestOutputHelper output)
 {
-    // An ordinary run has each kind of fault once.
     private const int Kinds = 6;
     private const int MostAnswersBeforeAFault = 60;
 
@@ -21,7 +20,8 @@ public sealed class ChaosTests(ITestOutputHelper output)
     [Fact]
     public async Task Whatever_is_killed_nothing_acknowledged_is_lost_and_callers_can_try_again()
     {
-        var rounds = Setting("VAULTGRID_CHAOS_ROUNDS") ?? Kinds;
+        var rounds = Setting("VAULTGRID_CHAOS_ROUNDS") ?? 0;
+        Assert.SkipWhen(rounds == 0, "'make chaos' and SOAK=1 run this.");
         var seed = Setting("VAULTGRID_CHAOS_SEED") ?? Environment.TickCount;
         output.WriteLine($"seed {seed}, {rounds} rounds");
 #pragma warning disable CA5394 // reproducible faults, not a secret

@@ -38,6 +38,7 @@ public sealed class SiloTests(ITestOutputHelper output)
     [Slow]
     public async Task Silos_are_killed_added_replaced_and_hang_under_load_and_nothing_acknowledged_is_lost()
     {
+        Assert.SkipUnless(Soak.IsOn || Environment.GetEnvironmentVariable(NextVariable) is not null, "'make silos' and SOAK=1 run this.");
         var options = new LocalGridOptions { Silos = 3, StepTimeout = TimeSpan.FromMinutes(2) };
         await using var grid = await LocalVaultGrid.BringUpAsync(options, KeyId.Parse("treasury"), TimeProvider.System, Token);
         var key = (await grid.Client.GetKeyAsync(Cluster, KeyId.Parse("treasury"), Token)).Value;
