@@ -20,7 +20,7 @@ public sealed record Screening(
     public ImmutableArray<GivenVerdict> Verdicts { get; init; } = [];
 
     /// <summary>True while nothing may leave.</summary>
-    public bool Holds() => State is ScreeningState.Waiting or ScreeningState.Refused;
+    public bool Holds() => State is ScreeningState.Waiting or ScreeningState.Refused or ScreeningState.Blocked or ScreeningState.Frozen;
 
     /// <summary>The verdict that has refused it, if one has.</summary>
     public GivenVerdict? Refuser() => Verdicts.FirstOrDefault(verdict => !verdict.Clears);
@@ -65,6 +65,12 @@ public enum ScreeningState
 
     /// <summary>An approved payment has returned the deposit.</summary>
     Returned = 4,
+
+    /// <summary>The refused deposit is left where it is, and keeps nothing else there.</summary>
+    Blocked = 5,
+
+    /// <summary>The deposit is held again after it was cleared or released.</summary>
+    Frozen = 6,
 }
 
 /// <summary>The names of <see cref="ScreeningState"/>.</summary>
@@ -79,6 +85,8 @@ public static class ScreeningStateNames
             ScreeningState.Refused => "refused",
             ScreeningState.Released => "released",
             ScreeningState.Returned => "returned",
+            ScreeningState.Blocked => "blocked",
+            ScreeningState.Frozen => "frozen",
             _ => throw new ArgumentOutOfRangeException(nameof(state), state, "Not a screening's state."),
         };
 }

@@ -120,7 +120,7 @@ internal sealed class DepositRows(IGrainStorageSerializer serializer)
     private static string NameOf(Screening? screening) =>
         screening?.State switch
         {
-            ScreeningState.Waiting or ScreeningState.Refused => "held",
+            not null when screening.Holds() => "held",
             ScreeningState.Returned => "returned",
             _ => "",
         };

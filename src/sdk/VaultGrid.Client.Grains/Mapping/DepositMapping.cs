@@ -80,6 +80,8 @@ internal static class DepositMapping
         {
             (MovementState.Final, ScreeningState.Waiting or ScreeningState.Refused) => DepositStates.Held,
             (MovementState.Final, ScreeningState.Returned) => DepositStates.Returned,
+            (MovementState.Final, ScreeningState.Blocked) => DepositStates.Blocked,
+            (MovementState.Final, ScreeningState.Frozen) => DepositStates.Frozen,
             _ => DepositStates.All.Single(name => StateOf(name) == deposit.State),
         };
 

@@ -6,7 +6,10 @@ public sealed record ScreeningStatus
     /// <summary>The hash of its sheet.</summary>
     public required Hash256 Id { get; init; }
 
-    /// <summary>It is <c>waiting</c>, <c>cleared</c> or <c>refused</c>. A deposit may also be <c>released</c> or <c>returned</c>.</summary>
+    /// <summary>
+    /// It is <c>waiting</c>, <c>cleared</c> or <c>refused</c>. A deposit may also be <c>released</c>, <c>returned</c>, <c>blocked</c> or
+    /// <c>frozen</c>.
+    /// </summary>
     public required string State { get; init; }
 
     /// <summary>The clients who must clear it, by name.</summary>
@@ -66,6 +69,12 @@ public static class ScreeningStates
 
     /// <summary>An approved payment has returned the deposit.</summary>
     public const string Returned = "returned";
+
+    /// <summary>The refused deposit is left where it is, and keeps nothing else there.</summary>
+    public const string Blocked = "blocked";
+
+    /// <summary>The deposit is held again after it was cleared or released.</summary>
+    public const string Frozen = "frozen";
 }
 
 /// <summary>Which screenings are wanted.</summary>

@@ -91,8 +91,14 @@ public static class DepositStates
     /// <summary>It was refused, and an approved payment has paid it back.</summary>
     public const string Returned = "returned";
 
+    /// <summary>It was refused, and is left where it is. Don't credit it.</summary>
+    public const string Blocked = "blocked";
+
+    /// <summary>It was final, and its amount is held again. Lock its credit.</summary>
+    public const string Frozen = "frozen";
+
     /// <summary>All of them.</summary>
-    public static IReadOnlyList<string> All { get; } = [Seen, Final, Lost, Held, Returned];
+    public static IReadOnlyList<string> All { get; } = [Seen, Final, Lost, Held, Returned, Blocked, Frozen];
 }
 
 /// <summary>Which deposits are wanted.</summary>
