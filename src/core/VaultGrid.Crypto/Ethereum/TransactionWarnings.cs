@@ -3,6 +3,9 @@ namespace VaultGrid.Crypto.Ethereum;
 /// <summary>What deserves a second look in a transaction, whatever it calls. Computed from the transaction alone.</summary>
 public static class TransactionWarnings
 {
+    /// <summary>The warning for a transaction to the zero address.</summary>
+    public const string ToZeroAddress = "the recipient is the zero address: what is sent there is lost";
+
     /// <summary>Gas that every transaction uses before anything else (yellow paper, G_transaction).</summary>
     private const ulong BaseGas = 21_000;
 
@@ -57,7 +60,7 @@ public static class TransactionWarnings
         transaction.To is null ? "creates a contract: the data is a program that runs with this account as its creator" : null;
 
     internal static string? ZeroRecipient(EthereumTransaction transaction) =>
-        transaction.To is { IsZero: true } ? "the recipient is the zero address: what is sent there is lost" : null;
+        transaction.To is { IsZero: true } ? ToZeroAddress : null;
 
     internal static string? ValueWithCall(EthereumTransaction transaction) =>
         !transaction.Value.IsZero && !transaction.Data.IsEmpty && transaction.To is not null

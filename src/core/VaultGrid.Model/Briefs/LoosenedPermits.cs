@@ -34,6 +34,8 @@ internal static class LoosenedPermits
     {
         if (old.Screener is { } screener && screener != next.Screener)
             yield return Loosenings.Of("screening", $"'screened by {screener}' is dropped");
+        if (old.ExceptsLosses && !next.ExceptsLosses)
+            yield return Loosenings.Of("payees", $"'except {PolicyRule.Losses}' is dropped");
         foreach (var caller in next.Callers.Except(old.Callers))
             yield return Loosenings.Of("approvers", $"{caller} needs none");
         if (next.Callers.IsEmpty && !AsksAsMany(old, next))

@@ -57,6 +57,15 @@ public sealed record Effect
     /// <summary>The calls and signed messages that carry this effect, outermost first. Empty where nothing carries it.</summary>
     public ImmutableArray<CallFrame> Via { get; init; } = [];
 
+    /// <summary>Why what is paid is likely lost, in the words of the reading's warning; null where nothing suggests that.</summary>
+    public string? Loss { get; init; }
+
+    /// <summary>The instruction or type of transaction that has this effect, for <see cref="ChainFamily.OperationOf"/>.</summary>
+    internal string? Operation { get; init; }
+
+    /// <summary>The unread call that release 0.4.0 saw in its place. Rules that were written for that call still apply.</summary>
+    internal Effect? AsCall { get; init; }
+
     /// <summary>All of the call's data, or the code of a creation; empty for typed data.</summary>
     internal ReadOnlyMemory<byte> Data { get; init; }
 

@@ -26,6 +26,15 @@ public enum EffectKind
 
     /// <summary>A text that moves nothing by itself: a sign-in, a proof of ownership: <c>message</c>.</summary>
     Message,
+
+    /// <summary>Coins are staked, voted with or freed again, and stay their owner's: <c>staking</c>.</summary>
+    Staking,
+
+    /// <summary>What staked coins yield, such as Tron's energy, is delegated to another account or taken back: <c>lending</c>.</summary>
+    Lending,
+
+    /// <summary>The key acts for an account, the beneficiary, under a permission that this has given it: <c>proxy</c>.</summary>
+    Proxy,
 }
 
 /// <summary>The names of <see cref="EffectKind"/>.</summary>
@@ -43,6 +52,9 @@ public static class EffectKinds
             EffectKind.Deployment => "deployment",
             EffectKind.Call => "call",
             EffectKind.Message => "message",
+            EffectKind.Staking => "staking",
+            EffectKind.Lending => "lending",
+            EffectKind.Proxy => "proxy",
             _ => throw new ArgumentOutOfRangeException(nameof(kind), kind, "Not a kind of effect."),
         };
 

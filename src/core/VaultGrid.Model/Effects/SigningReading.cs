@@ -20,6 +20,9 @@ public sealed partial record SigningReading
     /// <summary>What deserves a second look, in plain words; the gravest first.</summary>
     public ImmutableArray<string> Warnings { get; init; } = [];
 
+    /// <summary>The warnings that what is paid is likely lost. Whoever signs without approvers gets these.</summary>
+    public ImmutableArray<string> Losses => [.. Effects.Select(effect => effect.Loss).OfType<string>().Distinct()];
+
     /// <summary>
     /// What else approvers are told of a <see cref="SignOnlyFamily"/>'s transaction, such as its memo. Rules don't see it.
     /// </summary>

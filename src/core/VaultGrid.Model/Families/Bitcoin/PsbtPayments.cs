@@ -10,14 +10,14 @@ internal sealed class PsbtPayments
 {
     private const int MostShown = 256;
     private const int LeastTextLength = 6;
+    private const int ShortestHash = 20;
 
     private readonly BitcoinAccount _account;
     private readonly IReadOnlySet<uint> _fingerprints;
     private readonly List<Effect> _effects = [];
     private readonly List<DerivationPath> _returns = [];
     private readonly List<uint?> _changeIndexes = [];
-    private readonly List<string> _losses = [],
-        _warnings = [];
+    private readonly List<string> _warnings = [];
 
     private PsbtPayments(BitcoinAccount account, IReadOnlySet<uint> fingerprints) => (_account, _fingerprints) = (account, fingerprints);
 
@@ -37,7 +37,7 @@ internal sealed class PsbtPayments
     public ulong ToOthers { get; private set; }
 
     /// <summary>Coins that nobody could spend any more.</summary>
-    public IReadOnlyList<string> Losses => _losses;
+    public IEnumerable<string> Losses => _effects.Select(effect => effect.Loss).OfType<string>();
 
     public IReadOnlyList<string> Warnings => _warnings;
 
@@ -107,8 +107,6 @@ internal sealed class PsbtPayments
         ToOthers += pays.Amount;
         if (script.Kind == LockingScriptKind.Data)
         {
-            if (pays.Amount > 0)
-                _losses.Add($"{amount} BTC are destroyed: no key can ever spend an output that holds data");
             _effects.Add(
                 new Effect
                 {
@@ -134,6 +132,7 @@ internal sealed class PsbtPayments
                 Asset = Effect.Coin,
                 Amount = pays.Amount,
                 Beneficiary = own is null ? to : RuleNames.Self,
+                Loss = LossOf(script, amount),
                 Text = (to, own) switch
                 {
                     (null, _) => $"destroys {amount} BTC",
@@ -142,6 +141,16 @@ internal sealed class PsbtPayments
                 },
             }
         );
+    }
+
+    private static string? LossOf(LockingScript script, string amount)
+    {
+        if (script.Kind == LockingScriptKind.Data)
+            return $"{amount} BTC are destroyed: no key can ever spend an output that holds data";
+
+        // No real hash or key has such a run of zeros.
+        ReadOnlySpan<byte> zeros = new byte[ShortestHash];
+        return script.Bytes.Span.IndexOf(zeros) < 0 ? null : $"{amount} BTC go to an address of zeros: no key can spend them there";
     }
 
     private static string Shown(LockingScript script)

@@ -61,13 +61,15 @@ internal sealed record Call(EffectList List, EthereumAddress? Contract, Ethereum
             token is { IsWrappedCoin: true } && (Data.IsEmpty || VaultFunctions.Deposit.Arguments(Data) is not null)
                 ? $"wraps {what} in {token.Symbol} ({to})"
                 : $"pays {what} to {to?.ToString() ?? "the contract that it creates"}";
-        Tell(EffectKind.Transfer, text, Effect.Coin, Value, to);
-        if (Value.IsZero)
-            return;
-        if (token is { IsWrappedCoin: false })
-            List.Warn($"{to} is the contract of {token.Symbol}: coins that are sent there are lost");
-        if (to is { IsZero: true } && !Via.IsEmpty)
-            List.Warn("an inner call pays the zero address: coins that are sent there are lost");
+        var loss = (to, token) switch
+        {
+            _ when Value.IsZero => null,
+            (_, { IsWrappedCoin: false }) => $"{to} is the contract of {token.Symbol}: coins that are sent there are lost",
+            ({ IsZero: true }, _) when Via.IsEmpty => TransactionWarnings.ToZeroAddress,
+            ({ IsZero: true }, _) => "an inner call pays the zero address: coins that are sent there are lost",
+            _ => null,
+        };
+        Transfers(text, Effect.Coin, Value, to, from: null, loss);
     }
 
     /// <summary>A token goes to somebody.</summary>
@@ -77,11 +79,12 @@ internal sealed record Call(EffectList List, EthereumAddress? Contract, Ethereum
     /// <summary>A token goes to somebody, told in the caller's words.</summary>
     public void Moves(EthereumAddress token, UInt256? amount, EthereumAddress to, EthereumAddress? from, string text)
     {
-        Tell(EffectKind.Transfer, text, token.ToString(), amount, to, from);
+        string? loss = null;
         if (to.IsZero)
-            List.Warn("the token recipient is the zero address: tokens sent there are lost");
+            loss = "the token recipient is the zero address: tokens sent there are lost";
         else if (to == token || List.Find(to) is not null)
-            List.Warn($"the token recipient {to} is a token's contract: tokens sent there are mostly lost");
+            loss = $"the token recipient {to} is a token's contract: tokens sent there are mostly lost";
+        Transfers(text, token.ToString(), amount, to, from, loss);
     }
 
     /// <summary>Somebody may take tokens from now on.</summary>
@@ -159,6 +162,13 @@ internal sealed record Call(EffectList List, EthereumAddress? Contract, Ethereum
 
     /// <summary>The words that name an asset's owner; empty for the account that signs.</summary>
     public static string Whose(EthereumAddress? owner) => owner is { } account ? $" of {account}" : "";
+
+    private void Transfers(string text, string asset, UInt256? amount, EthereumAddress? to, EthereumAddress? from, string? loss)
+    {
+        List.Add(EffectOf(EffectKind.Transfer, text, from) with { Asset = asset, Amount = amount, Beneficiary = to?.ToString(), Loss = loss });
+        if (loss is not null)
+            List.Warn(loss);
+    }
 
     private Effect EffectOf(EffectKind kind, string text, EthereumAddress? source) =>
         new()

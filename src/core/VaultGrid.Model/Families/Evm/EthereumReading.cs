@@ -25,7 +25,7 @@ public static class EthereumReading
         {
             Parts = [new SigningPart(path, transaction.SigningHash)],
             Effects = list.ToImmutable(),
-            Warnings = [.. list.Warnings, .. TransactionWarnings.Of(transaction)],
+            Warnings = [.. list.Warnings.Union(TransactionWarnings.Of(transaction))],
             Chain = list.Chain,
             Fee = transaction.FeeLimit ?? UInt256.MaxValue,
 

@@ -25,6 +25,7 @@ public sealed partial class EvmFamily
         {
             EffectKind.Message => [SigningAlgorithm.EthereumMessage],
             EffectKind.Call => [SigningAlgorithm.EthereumTransaction, SigningAlgorithm.EthereumTypedData, SigningAlgorithm.EthereumMessage],
+            EffectKind.Staking or EffectKind.Lending or EffectKind.Proxy => [],
             EffectKind.Deployment => [SigningAlgorithm.EthereumTransaction],
             _ => [SigningAlgorithm.EthereumTransaction, SigningAlgorithm.EthereumTypedData],
         };

@@ -13,6 +13,8 @@ public sealed class PolicyRule : IEquatable<PolicyRule>
     /// <summary>The longest delay: an approved request lives no longer than a week.</summary>
     public static readonly TimeSpan LongestDelay = TimeSpan.FromDays(6);
 
+    internal const string Losses = "losses";
+
     private readonly string _text;
 
     private PolicyRule(RuleText text)
@@ -27,6 +29,7 @@ public sealed class PolicyRule : IEquatable<PolicyRule>
         Contracts = text.All<string>("at", TryAddress, Same);
         Functions = text.All<RuleFunction>("calling", RuleFunction.TryParse, function => function.ToString());
         Tests = text.All<ArgumentTest>("where", ArgumentTest.TryParse, test => test.ToString());
+        ExceptsLosses = !text.All<string>("except", Checked(word => word == Losses), Same).IsEmpty;
         Each = text.All<RuleAmount>("each", RuleAmount.TryParse, amount => amount.ToString());
         Totals = text.All<RuleTotal>("total", RuleTotal.TryParse, total => total.ToString());
         Fees = text.All<RuleAmount>("fee", RuleAmount.TryParse, amount => amount.ToString());
@@ -39,8 +42,8 @@ public sealed class PolicyRule : IEquatable<PolicyRule>
         var ends = text.All<DateTimeOffset>("until", UtcTime.TryParse, UtcTime.Format);
         (Delay, Ends) = (delays is [var delay] ? delay : null, ends is [var end] ? end : null);
         _text = text.ToString();
-        Scope = text.Without("each", "total", "fee", "fee-total", "after", "until");
-        Subject = text.Without("each", "total", "fee", "fee-total", "after", "until", "with", "by", "screened");
+        Scope = text.Without("except", "each", "total", "fee", "fee-total", "after", "until");
+        Subject = text.Without("except", "each", "total", "fee", "fee-total", "after", "until", "with", "by", "screened");
         Fault = text.Fault ?? Misfit(delays.Length, ends.Length, screeners.Length);
     }
 
@@ -70,6 +73,9 @@ public sealed class PolicyRule : IEquatable<PolicyRule>
 
     /// <summary>What their arguments have to be.</summary>
     public ImmutableArray<ArgumentTest> Tests { get; }
+
+    /// <summary>True for a permit with <c>except losses</c>: it fits no effect that has a <see cref="Effects.Effect.Loss"/>.</summary>
+    public bool ExceptsLosses { get; }
 
     /// <summary>The most that one signature lets out, behind <c>each</c>.</summary>
     public ImmutableArray<RuleAmount> Each { get; }
@@ -107,7 +113,12 @@ public sealed class PolicyRule : IEquatable<PolicyRule>
     /// <summary>True for a permit whose fee is limited by <see cref="DefaultFeeCeiling"/>.</summary>
     internal bool HasDefaultFeeCeiling => HasAmounts && Fees.IsEmpty && Callers.IsEmpty;
 
-    /// <summary>The rule without amounts and times: what it is for, and who may.</summary>
+    /// <summary>True for a rule with words that policies have only since version 7.</summary>
+    internal bool NeedsVersion7 => ExceptsLosses || NamesOperations || RuleKinds.FormerCalls.Any(Names);
+
+    private bool NamesOperations => Functions.Any(function => function.Family is not null);
+
+    /// <summary>The rule without amounts, times and <c>except</c>: what it is for, and who may. Totals are counted under it.</summary>
     internal string Scope { get; }
 
     /// <summary>Only what it is for.</summary>
@@ -158,7 +169,8 @@ public sealed class PolicyRule : IEquatable<PolicyRule>
     public override string ToString() => _text;
 
     /// <summary>True where the rule is about a kind of effect.</summary>
-    internal bool Covers(Effects.EffectKind kind) => (Kinds!.Value & RuleKinds.Bit(kind)) != 0;
+    internal bool Covers(Effects.EffectKind kind) =>
+        !Callers.IsEmpty && RuleKinds.FormerCalls.Contains(kind) ? Names(kind) : (Kinds!.Value & RuleKinds.Bit(kind)) != 0;
 
     /// <summary>True where the rule names a kind itself, and doesn't only mean it by <c>any</c> or <c>readable</c>.</summary>
     internal bool Names(Effects.EffectKind kind) => RuleKinds.Names(Kinds!.Value, kind);
@@ -224,6 +236,10 @@ public sealed class PolicyRule : IEquatable<PolicyRule>
             return "a client doesn't screen its own calls: give the screener a certificate of its own";
         if (Tests.Length > 0 && Functions.IsEmpty)
             return "'where' tests the arguments of functions that 'calling' names";
+        if (Tests.Length > 0 && NamesOperations)
+            return "'where' tests the arguments of a contract's functions: an instruction or a type of transaction has none";
+        if (Forbids && ExceptsLosses)
+            return $"'except {Losses}' belongs to permits";
         if (
             Forbids
             && (

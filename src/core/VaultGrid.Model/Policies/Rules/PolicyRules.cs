@@ -101,6 +101,8 @@ public sealed class PolicyRules
 
     internal IReadOnlyList<RuleMatcher> Permits => _permits;
 
+    internal IReadOnlyList<RuleMatcher> Forbids => _forbids;
+
     /// <summary>The fee ceilings of a permit that limits amounts and names no fee, on the chains that it or its assets name.</summary>
     /// <returns>Empty for a permit with <c>fee</c> or <c>by</c>, for one without limits, and for a forbid.</returns>
     public ImmutableArray<DefaultFeeCeiling> DefaultFeeCeilingsOf(PolicyRule rule)
@@ -267,20 +269,32 @@ public sealed class PolicyRules
             : reading.Effects;
         foreach (var effect in effects)
         {
-            if (_forbids.FirstOrDefault(rule => rule.Match(effect, judged, out _) != Fit.No) is { } forbids)
+            if (_forbids.FirstOrDefault(rule => rule.Stops(effect, judged)) is { } forbids)
                 return new Judgement.Forbidden(effect, forbids.Rule);
         }
 
         var permits = ImmutableArray.CreateBuilder<EffectPermits>(effects.Length);
         foreach (var effect in effects)
         {
-            var fitting = _permits.Where(permit => permit.Match(effect, judged, out _) == Fit.Yes).ToImmutableArray();
+            var fitting = PermitsOf(effect, judged);
             if (fitting.IsEmpty)
                 return new Judgement.Unpermitted(effect, [.. _permits.Select(permit => MisfitOf(permit, effect, judged))]);
             permits.Add(new EffectPermits(effect, fitting));
         }
 
         return new Judgement.Permitted(new RuleSettlement(reading, permits.ToImmutable(), Groups, quorum));
+    }
+
+    // A permit goes on signing what it signed as a call, and nothing that a forbid stopped then.
+    private ImmutableArray<RuleMatcher> PermitsOf(Effect effect, RuleCase judged)
+    {
+        var passesAsCall = effect.AsCall is { } call && !_forbids.Any(rule => rule.Stops(call, judged));
+        return
+        [
+            .. _permits.Where(permit =>
+                permit.Match(effect, judged, out _) == Fit.Yes || (passesAsCall && permit.PermitsAsCall(effect, judged))
+            ),
+        ];
     }
 
     private static (PolicyRule Permit, string Clause) MisfitOf(RuleMatcher permit, Effect effect, RuleCase judged) =>

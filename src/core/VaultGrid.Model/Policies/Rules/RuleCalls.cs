@@ -16,7 +16,8 @@ internal sealed class RuleCalls
     public RuleCalls(PolicyRule rule, RuleLookups lookups)
     {
         _functions = rule
-            .Functions.DistinctBy(function => function.Selector)
+            .Functions.Where(function => function.Family is null)
+            .DistinctBy(function => function.Selector)
             .ToDictionary(
                 function => function.Selector,
                 function => AbiFunction.Parse(function.Name).Is(out var type, out _) ? type : null,

@@ -33,7 +33,9 @@ internal static class RuleHints
             "on" => Chain,
             "from" => "an account is a path such as m/44'/60'/0'/0/*",
             "calling" =>
-                "a function is written without spaces and names, as in transfer(address,uint256), or as its selector in lower case",
+                "a function is written without spaces and names, as in transfer(address,uint256), or as its selector in lower case; "
+                    + "an instruction or a type of transaction is like PROGRAM/0x02 or DelegateResourceContract",
+            "except" => $"write 'except {PolicyRule.Losses}'",
             "where" => "a test is like 'arg1 <= 1000' (a whole number), 'arg2 = self', 'arg2 = 0x…' or 'arg3 in clients'",
             "each" or "fee" => Amount(item) ?? "an amount is like 0.5 ETH",
             "total" or "fee-total" => Amount(item) ?? "a total is like '5 ETH in 1d', with a period from 1h to 31d",

@@ -12,6 +12,9 @@ internal static class RuleKinds
     public const string Any = "any",
         Readable = "readable";
 
+    /// <summary>The kinds that were calls up to policy version 6. A client gets them only by a permit that names them.</summary>
+    public static readonly ImmutableArray<EffectKind> FormerCalls = [EffectKind.Staking, EffectKind.Lending, EffectKind.Proxy];
+
     private static readonly uint All = Enum.GetValues<EffectKind>().Aggregate(0u, (all, kind) => all | Bit(kind));
 
     /// <summary>The kinds, one bit for each; null where the words are none.</summary>

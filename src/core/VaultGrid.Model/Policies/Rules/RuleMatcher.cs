@@ -16,6 +16,9 @@ internal sealed class RuleMatcher
         LastOfRefund = 9;
 
     private readonly List<(string Name, Func<Effect, RuleCase, Fit> Judge)> _clauses = [];
+
+    // The first so many clauses say what the rule is about, and the others bound it.
+    private readonly int _subjectClauses;
     private readonly RuleLookups _lookups;
     private readonly Dictionary<string, UInt256> _each;
     private readonly Dictionary<string, UInt256> _fees;
@@ -32,6 +35,9 @@ internal sealed class RuleMatcher
         AddScope(rule);
         if (rule.Functions.Length > 0)
             AddCalls(rule);
+        _subjectClauses = _clauses.Count;
+        if (rule.ExceptsLosses)
+            _clauses.Add(("except", (effect, _) => Is(effect.Loss is null)));
         if (!rule.Forbids)
             AddAmounts();
     }
@@ -60,6 +66,21 @@ internal sealed class RuleMatcher
         }
 
         return fit;
+    }
+
+    /// <summary>
+    /// True where a permit fits an effect as the call that it once was (<see cref="Effect.AsCall"/>). Its limits bound what is now read.
+    /// </summary>
+    public bool PermitsAsCall(Effect effect, RuleCase judged) =>
+        effect.AsCall is { } call
+        && Match(call, judged, out _) == Fit.Yes
+        && _clauses.Skip(_subjectClauses).All(clause => clause.Judge(effect, judged) == Fit.Yes);
+
+    /// <summary>True where a forbid may fit an effect, or names the contract or function of the call that this once was.</summary>
+    public bool Stops(Effect effect, RuleCase judged)
+    {
+        var namesCalls = Rule.Contracts.Length > 0 || Rule.Functions.Length > 0;
+        return Match(effect, judged, out _) != Fit.No || (namesCalls && effect.AsCall is { } call && Match(call, judged, out _) == Fit.Yes);
     }
 
     /// <summary>The symbol of an asset there; null where the policy doesn't name it.</summary>
@@ -96,6 +117,12 @@ internal sealed class RuleMatcher
             || _totals.Any(limit => limit.Symbol == symbol)
             || (!isCoin && _each.ContainsKey(symbol) && _totals.All(limit => _lookups.IsCoin(limit.Symbol)))
         );
+
+    /// <summary>True where <c>of</c>, <c>each</c> and <c>total</c> all let some of an asset pass.</summary>
+    public bool LetsPass(PolicyToken asset) =>
+        (Rule.Assets.IsEmpty || Rule.Assets.Contains(asset.Symbol))
+        && (Rule.Each.IsEmpty || EachLimits(asset.Symbol))
+        && TotalsAllow(asset.Symbol, asset.Contract == Effect.Coin);
 
     /// <summary>
     /// True where a permit with amounts allows an effect without an asset. A call needs its function named, so that the permit's author
@@ -195,7 +222,7 @@ internal sealed class RuleMatcher
     private void AddCalls(PolicyRule rule)
     {
         var calls = new RuleCalls(rule, _lookups);
-        _clauses.Add(("calling", (effect, _) => Called(effect, calls.Calling)));
+        _clauses.Add(("calling", (effect, _) => rule.Functions.Any(one => one.IsOperationOf(effect)) ? Fit.Yes : Called(effect, calls.Calling)));
         if (rule.Tests.IsEmpty)
             return;
         _clauses.Add(("where", (effect, judged) => Called(effect, call => calls.Where(call, judged))));

@@ -26,6 +26,7 @@ internal sealed class RuleText
         ("at", 1),
         ("calling", 1),
         ("where", 3),
+        ("except", 1),
         ("each", 2),
         ("total", 4),
         ("fee", 2),

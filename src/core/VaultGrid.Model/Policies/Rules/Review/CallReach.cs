@@ -14,6 +14,9 @@ internal static class CallReach
         ["0x095ea7b3"] = [EffectKind.Allowance, EffectKind.Revocation],
     };
 
+    /// <summary>The selectors by which tokens are paid or allowed.</summary>
+    public static IEnumerable<string> TokenSelectors => TokenFunctions.Keys;
+
     /// <summary>The function or argument that can never match, with the cause; null where there is none.</summary>
     public static string? WhyNever(PolicyRule rule, RuleLookups lookups) =>
         rule
@@ -32,7 +35,7 @@ internal static class CallReach
 
     // A selector is the hash of one spelling: with 'uint' for 'uint256' it is that of no function.
     private static string? WhyMisspelled(RuleFunction function) =>
-        function.Name == function.Selector || AbiFunction.Parse(function.Name).Refusal is not { } refusal
+        function.Family is not null || function.Name == function.Selector || AbiFunction.Parse(function.Name).Refusal is not { } refusal
             ? null
             : $"{function}: {refusal.Detail}; write its types in full, as in transfer(address,uint256), or give its selector";
 

@@ -54,7 +54,9 @@ internal sealed class RuleReach(PolicyRule rule, PolicyRules rules)
     // Rules and tokens name only chains of known families.
     private static ChainFamily FamilyOf(string chain) => ChainFamilies.Of(chain).Value;
 
-    private static bool HasAsset(EffectKind kind) => kind is EffectKind.Transfer or EffectKind.Allowance or EffectKind.Revocation;
+    private static bool HasAsset(EffectKind kind) => kind is EffectKind.Transfer or EffectKind.Allowance or EffectKind.Revocation || IsOfCoin(kind);
+
+    private static bool IsOfCoin(EffectKind kind) => kind is EffectKind.Staking or EffectKind.Lending;
 
     private static bool IsOn(string address, string chain) =>
         address == RuleNames.Self || RuleNames.IsPath(address) || FamilyOf(chain).IsAddressOn(address, chain);
@@ -116,21 +118,15 @@ internal sealed class RuleReach(PolicyRule rule, PolicyRules rules)
         var assets = AssetsOn(chain);
         if (assets.Count == 0)
             return $"none of its assets is declared on {chain}; add a 'token' line, or name another chain";
+        if (IsOfCoin(kind))
+            return assets.Exists(token => token.Contract == Effect.Coin) ? null : $"{kind.Name()} is counted in a chain's own coin; name that";
         return kind != EffectKind.Transfer && assets.TrueForAll(token => token.Contract == Effect.Coin)
             ? $"a chain's own coin has no {kind.Name()}; name a token"
             : null;
     }
 
-    // The declared assets of a chain that 'of', 'each' and 'total' all let pass.
     private List<PolicyToken> AssetsOn(string chain) =>
-        [
-            .. from token in rules.Tokens
-            where RuleNames.ChainKeyOf(token.Chain) == RuleNames.ChainKeyOf(chain)
-            where rule.Assets.IsEmpty || rule.Assets.Contains(token.Symbol)
-            where rule.Each.IsEmpty || _matcher.EachLimits(token.Symbol)
-            where _matcher.TotalsAllow(token.Symbol, token.Contract == Effect.Coin)
-            select token,
-        ];
+        [.. rules.Tokens.Where(token => RuleNames.ChainKeyOf(token.Chain) == RuleNames.ChainKeyOf(chain) && _matcher.LetsPass(token))];
 
     private string? WhyNoBeneficiary(EffectKind kind, string chain)
     {
@@ -167,6 +163,9 @@ internal sealed class RuleReach(PolicyRule rule, PolicyRules rules)
 
     private string? WhyNoFunction(EffectKind kind, string chain)
     {
+        if (rule.Functions is [var first, ..] && rule.Functions.All(function => function.Family?.Has(chain) is false))
+            return $"{first} is of {first.Family!.Name}, not of {chain}; correct the chain or the assets";
+
         // Coins can go along with any call, and any call can be malformed or delegated.
         var paysCoin = (rule.Assets.IsEmpty && !rule.HasAmounts) || AssetsOn(chain).Exists(token => token.Contract == Effect.Coin);
         if (kind is EffectKind.Call or EffectKind.Delegation || (kind == EffectKind.Transfer && paysCoin))

@@ -31,6 +31,12 @@ public static class RuleReview
             : [];
     }
 
+    /// <summary>A warning for each permit that lets a client get around its own limits, with an example of what would pass.</summary>
+    public static IReadOnlyList<string> Loopholes(PolicyRules? rules) => rules is null ? [] : [.. LoopholeSearch.In(rules)];
+
+    /// <summary>True for a warning of <see cref="Loopholes"/>. It is shown before all others.</summary>
+    public static bool IsLoophole(string? warning) => warning?.StartsWith(LoopholeSearch.Opening, StringComparison.Ordinal) is true;
+
     /// <summary>What may be a mistake in the lists, and need not be.</summary>
     public static IEnumerable<string> Doubts(PolicyRules rules)
     {
