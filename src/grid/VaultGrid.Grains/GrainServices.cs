@@ -100,6 +100,7 @@ public static class GrainServices
         services.AddSingleton<RequestComparisons>();
         services.AddSingleton<ChangeSpread>();
         services.AddSingleton<RequestDesk>();
+        services.AddSingleton<OwnCallAnswers>();
         services.AddSingleton<Inbox>();
     }
 

@@ -96,7 +96,7 @@ public sealed class AgentCore : IAsyncDisposable
         Refusal? ownCall = null;
         if (key.OwnCalls.HasFlag(KeyOperations.Sign) || !hasApprovers)
         {
-            var outcome = await key.Handle.SignAsync(input, Authorisation.OwnCall, cancellationToken);
+            var outcome = await SignByOwnCallAsync(key, input, cancellationToken);
             ownCall = outcome.Refusal;
             if (ownCall is null || !hasApprovers || !AttendedRequests.MayHelp(ownCall))
                 return outcome;
@@ -107,6 +107,15 @@ public sealed class AgentCore : IAsyncDisposable
 
         // Where approvers can't help either, the enclave's reason says more.
         return attended.Refusal?.Code == RefusalCode.PolicyRules && ownCall is not null ? ownCall : attended;
+    }
+
+    /// <summary>Signs by an own call, and logs its warnings: the front ends' protocols have no place for them.</summary>
+    public async Task<Outcome<SignResult>> SignByOwnCallAsync(AgentKey key, SignInput input, CancellationToken cancellationToken)
+    {
+        var outcome = await key.Handle.SignAsync(input, Authorisation.OwnCall, cancellationToken);
+        if (outcome.Is(out var result, out _) && result is SignResult.Signed { Warnings: [_, ..] warnings })
+            Log($"warning: '{key.Name}' has signed without approvals: {string.Join("; ", warnings)}");
+        return outcome;
     }
 
     /// <summary>

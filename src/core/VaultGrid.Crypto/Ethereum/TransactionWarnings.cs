@@ -59,8 +59,7 @@ public static class TransactionWarnings
     internal static string? Creation(EthereumTransaction transaction) =>
         transaction.To is null ? "creates a contract: the data is a program that runs with this account as its creator" : null;
 
-    internal static string? ZeroRecipient(EthereumTransaction transaction) =>
-        transaction.To is { IsZero: true } ? ToZeroAddress : null;
+    internal static string? ZeroRecipient(EthereumTransaction transaction) => transaction.To is { IsZero: true } ? ToZeroAddress : null;
 
     internal static string? ValueWithCall(EthereumTransaction transaction) =>
         !transaction.Value.IsZero && !transaction.Data.IsEmpty && transaction.To is not null

@@ -119,7 +119,8 @@ public static class RequestHeadline
             : $"Sign {BriefText.Count(effects.Count, "effect")}{where}{warned}: {kinds}";
     }
 
-    private static string Noun(EffectKind kind) => kind is EffectKind.Ownership or EffectKind.Staking or EffectKind.Lending ? $"{kind.Name()} change" : kind.Name();
+    private static string Noun(EffectKind kind) =>
+        kind is EffectKind.Ownership or EffectKind.Staking or EffectKind.Lending ? $"{kind.Name()} change" : kind.Name();
 
     private static string Payments(List<Effect> effects, KeyPolicy? policy)
     {

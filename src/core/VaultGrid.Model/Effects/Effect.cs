@@ -63,7 +63,7 @@ public sealed record Effect
     /// <summary>The instruction or type of transaction that has this effect, for <see cref="ChainFamily.OperationOf"/>.</summary>
     internal string? Operation { get; init; }
 
-    /// <summary>The unread call that release 0.4.0 saw in its place. Rules that were written for that call still apply.</summary>
+    /// <summary>What release 0.4.0 read in its place, mostly an unread call. Rules that were written for that still apply.</summary>
     internal Effect? AsCall { get; init; }
 
     /// <summary>All of the call's data, or the code of a creation; empty for typed data.</summary>

@@ -37,7 +37,7 @@ public abstract partial class ChainFamily
     /// <summary>How <see cref="Effect.Operation"/> begins for a word behind <c>calling</c>; null where it is none of its words.</summary>
     internal virtual string? OperationOf(string name) => null;
 
-    /// <summary>True for a contract, or a result of <see cref="OperationOf"/>, by which an unread call can move the signer's funds.</summary>
+    /// <summary>True for a contract, or a result of <see cref="OperationOf"/>, by which an unread call can move funds.</summary>
     internal virtual bool CanMoveFunds(string contractOrOperation) => false;
 
     /// <summary>A chain as it is matched: chains that signatures don't tell apart have one key.</summary>

@@ -137,7 +137,8 @@ public sealed record KeyPolicy
         init;
     } = KeptRequests.None;
 
-    private bool NeedsVersion7 => !Kept.IsEmpty || !Lifts.IsEmpty || !OwnPasskeys.IsEmpty || Rules?.Rules.Any(rule => rule.NeedsVersion7) is true;
+    private bool NeedsVersion7 =>
+        !Kept.IsEmpty || !Lifts.IsEmpty || !OwnPasskeys.IsEmpty || Rules?.Rules.Any(rule => rule.NeedsVersion7) is true;
 
     private bool NeedsScreeningVersion => Rules is { Prices.IsEmpty: false } or { Screeners.IsEmpty: false };
 

@@ -127,6 +127,10 @@ public sealed record RequestReport
     /// <summary>The hashes of the keys that approved. Told with each answer about one open request, and never stored.</summary>
     [Id(32), JsonIgnore]
     public ImmutableArray<Hash256>? ApproverKeys { get; init; }
+
+    /// <summary>The warnings in the answer to an own call; null for none. Never stored.</summary>
+    [Id(48), JsonIgnore]
+    public ImmutableArray<string>? Warnings { get; init; }
 }
 
 /// <summary>One signature of a document.</summary>

@@ -12,6 +12,7 @@ internal sealed class RequestDesk(
     RequestHandling handling,
     ChangeSpread spread,
     PolicyView policies,
+    OwnCallAnswers ownCalls,
     IRequestPayments payments
 )
 {
@@ -38,7 +39,11 @@ internal sealed class RequestDesk(
         RequestId request,
         ExecuteRequest command,
         CancellationToken cancellationToken
-    ) => await CompletedAsync(request, await ExecuteLockedAsync(request, command, cancellationToken), cancellationToken);
+    )
+    {
+        var answer = await CompletedAsync(request, await ExecuteLockedAsync(request, command, cancellationToken), cancellationToken);
+        return command.Approvals.IsDefaultOrEmpty ? await ownCalls.WarnAsync(command.Submission, answer, cancellationToken) : answer;
+    }
 
     // Approvals that came with the call have woken no account.
     private async Task<Answer<RequestReport>> CompletedAsync(
@@ -86,7 +91,7 @@ internal sealed class RequestDesk(
             return filed.State != RequestState.Open;
         if (!stored.Parse(command).Is(out var document, out _) || document.Request is not SignRequest sign)
             return false;
-        if (sign is { Clusters: not null, Subject: SigningSubject.Document })
+        if (OwnCallAnswers.IsOwnCall(sign) || sign is { Clusters: not null, Subject: SigningSubject.Document })
             return false;
         return await policies.FindAsync(grains, sign, cancellationToken) is { Rules: null };
     }

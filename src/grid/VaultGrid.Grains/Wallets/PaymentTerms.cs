@@ -64,7 +64,8 @@ internal sealed record PaymentTerms(WalletAccount Account, WalletKey? Key, Addre
             return null;
         var isTooDear = judgement is Judgement.Unpermitted unpermitted && unpermitted.Misfits.Any(misfit => misfit.Clause == "fee");
         var why = isTooDear ? ": its fee is above a permit's; wait for lower fees, or raise that permit's 'fee'" : "";
-        return new Refusal(RefusalCode.PolicyRules, $"the rules of '{Account.KeyId}' don't permit this transaction{why}");
+        var loss = reading.Losses is [var first, ..] ? $"; warning: {first}" : "";
+        return new Refusal(RefusalCode.PolicyRules, $"the rules of '{Account.KeyId}' don't permit this transaction{why}{loss}");
     }
 
     /// <summary>The screeners without whom a transaction is not signed for this caller, or with these approvers.</summary>

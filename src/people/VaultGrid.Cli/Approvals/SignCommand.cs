@@ -49,7 +49,8 @@ internal sealed class SignCommand()
             : run.Get(_replace) is { } replacement ? SigningOrder.Replacing(run, file, replacement)
             : SigningOrder.Of(file);
         var executed = await RequestSites.ExecuteAsync(run, order.Asked, order.Document, ExecuteAsync);
-        return HsmText.Blamed(SignatureText.Report(run, executed.Signed!, run.Get(_out)), executed.Status.Blamed ?? []);
+        var report = HsmText.Blamed(SignatureText.Report(run, executed.Signed!, run.Get(_out)), executed.Status.Blamed ?? []);
+        return run.Get(_own) ? report.WithWarnings([.. executed.Signed!.Signed.Warnings.Union(executed.Status.Warnings ?? [])]) : report;
 
         async Task<Client.RequestStatus> ExecuteAsync()
         {

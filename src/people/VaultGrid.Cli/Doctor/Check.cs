@@ -24,6 +24,7 @@ internal sealed record Check(string Name, string Page, Func<SiteSurvey, Task<IEn
         new("domain-files", "docs/backup.md", BackupCheck.ExamineDomains),
         new("quorums", "docs/calendar.md", QuorumCheck.Examine),
         new("prices", "docs/policies.md", PriceCheck.Examine),
+        new("permits", "docs/policies.md", PermitCheck.Examine),
         new("rights", "docs/rights.md", RightsCheck.Examine),
         new("lists", "docs/calendar.md", ListCheck.ExamineAsync),
         new("expiries", "docs/calendar.md", ExpiryCheck.ExamineAsync),

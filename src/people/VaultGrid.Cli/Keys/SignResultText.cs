@@ -40,7 +40,7 @@ internal static class SignResultText
         Add("psbt", signed.Bitcoin?.Psbt);
         Add("proof", signed.Bitcoin?.Message);
         SignedTransactionText.AddTo(json, signed.Combined);
-        return report.AddAll(SignedTransactionText.Lines(signed.Combined));
+        return report.AddAll(SignedTransactionText.Lines(signed.Combined)).WithWarnings(signed.Warnings);
 
         void Add(string name, string? value)
         {

@@ -68,7 +68,10 @@ internal sealed class PolicyTestCommand()
         var self = run.Get(_self) is { } address ? family.ReadAddress(address).OrEnd("--address") : null;
         if (run.Get(_payeePath) is { } written)
             reading = reading with { PayeePath = DerivationPath.Parse(written).OrEnd("--payee-path") };
-        reading = reading with { Warnings = [.. Model.Effects.Lookalikes.Of(reading, rules.Addresses), .. reading.Warnings] };
+        reading = reading with
+        {
+            Warnings = [.. RuleReview.Loopholes(rules), .. Model.Effects.Lookalikes.Of(reading, rules.Addresses), .. reading.Warnings],
+        };
         var paths = reading.Parts.Select(part => part.Path).Append(reading.PayeePath).OfType<DerivationPath>();
         if (policy is not null && paths.FirstOrDefault(path => policy.CheckUse(algorithm, path).Refusal is not null) is { } outside)
             return Task.FromResult(Outside(policy, algorithm, outside));

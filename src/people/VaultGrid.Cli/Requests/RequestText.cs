@@ -7,12 +7,13 @@ using VaultGrid.Crypto.Ethereum;
 using VaultGrid.Dealing;
 using VaultGrid.Enclave.Contracts;
 using VaultGrid.Model.Json;
+using VaultGrid.Model.Rules;
 
 namespace VaultGrid.Cli.Requests;
 
 /// <summary>
 /// What a request asks, computed here from its own bytes and from documents that it names by hash. The requester's words and the grid's are
-/// marked as such. Warnings stand last, next to the question that follows them.
+/// marked as such. Warnings stand last, next to the question that follows them; only that limits are undone stands first.
 /// </summary>
 internal static class RequestText
 {
@@ -53,6 +54,8 @@ internal static class RequestText
         var request = file.Request.Request;
         var brief = RequestBrief.Of(request, file.Document, view.Context, [.. Subject(file, view.Context), .. view.Warnings]);
         var report = new Report(new JsonObject()).Field("summary", brief.Headline);
+        foreach (var loophole in brief.Warnings.TakeWhile(RuleReview.IsLoophole))
+            report.Field(SummaryLine.WarningLabel, loophole);
         foreach (var change in brief.Changes)
             report.Field($"{change.Kind} {change.Label}", change.Value);
         foreach (var fact in brief.Facts)
@@ -67,7 +70,7 @@ internal static class RequestText
             .Field(now > request.Expires ? "EXPIRED" : "expires", UtcTime.Format(request.Expires))
             .Field("request", request.Id)
             .Field("hash", file.Request.Hash);
-        foreach (var warning in brief.Warnings)
+        foreach (var warning in brief.Warnings.SkipWhile(RuleReview.IsLoophole))
             report.Field(SummaryLine.WarningLabel, warning);
         if (!view.ShowsDetails)
             return report.Line("(technical lines are folded: 'request show --details' prints them)").Parts;

@@ -86,6 +86,14 @@ internal static class SignatureText
         return report;
     }
 
+    /// <summary>Ends an answer with the warnings about what is signed. The JSON has <c>warnings</c> only where there are some.</summary>
+    public static Report WithWarnings(this Report report, IReadOnlyList<string> warnings)
+    {
+        if (warnings.Count > 0)
+            report.Json["warnings"] = new System.Text.Json.Nodes.JsonArray([.. warnings]);
+        return report.AddAll(warnings.Select(warning => Field(SummaryLine.WarningLabel, warning)));
+    }
+
     private static Report MessageReport(MessageSignatureStatus signature)
     {
         var report = new Report(JsonSerializer.SerializeToNode(signature, VaultGridJson.Answers.MessageSignatureStatus)!)

@@ -29,6 +29,7 @@ internal static partial class Mapping
     [MapProperty(nameof(RequestReport.Rejections), nameof(RequestStatus.Rejections), Use = nameof(RejectionsOrNull))]
     [MapPropertyFromSource(nameof(RequestStatus.Comparisons), Use = nameof(ComparisonsOf))]
     [MapPropertyFromSource(nameof(RequestStatus.ApproverKeys), Use = nameof(ApproverKeysOf))]
+    [MapPropertyFromSource(nameof(RequestStatus.Warnings), Use = nameof(WarningsOf))]
     [MapperIgnoreTarget(nameof(RequestStatus.InForce))]
     [MapperIgnoreTarget(nameof(RequestStatus.Payer))]
     [MapperIgnoreSource(nameof(RequestReport.Customers)), MapperIgnoreSource(nameof(RequestReport.Executor))]
@@ -79,6 +80,9 @@ internal static partial class Mapping
     [UserMapping(Default = false)]
     private static IReadOnlyList<Hash256>? ApproverKeysOf(RequestReport report) =>
         report is { State: RequestState.Open, Request.IsEmpty: false, ApproverKeys: { IsEmpty: false } keys } ? [.. keys] : null;
+
+    [UserMapping(Default = false)]
+    private static IReadOnlyList<string>? WarningsOf(RequestReport report) => report.Warnings is { } all ? [.. all] : null;
 
     // Listings and events lack the bytes that these are verified against.
     [UserMapping(Default = false)]

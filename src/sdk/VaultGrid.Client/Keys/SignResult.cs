@@ -23,6 +23,14 @@ public abstract record SignResult
 
         /// <summary>A Solana or Tron transaction with its id, also while others must sign; null for other inputs.</summary>
         public SignedTransaction? Combined { get; init; }
+
+        /// <summary>
+        /// Why what it pays may be lost, such as a token's own contract as the payee. Read these before you send the transaction.
+        /// </summary>
+        public IReadOnlyList<string> Warnings { get; init; } = [];
+
+        // The grid also knows the tokens of today's policy. It can add to what was read here, and take nothing away.
+        internal Signed WarnedBy(RequestStatus answer) => this with { Warnings = [.. Warnings.Union(answer.Warnings ?? [])] };
     }
 
     /// <summary>Nothing is signed yet. Keep <paramref name="Request"/> for <see cref="IKey.ResumeAsync"/>.</summary>

@@ -57,6 +57,11 @@ public sealed record RequestStatus
     /// <summary>The signature, where it asked for one and is done.</summary>
     public SignatureStatus? Signature { get; init; }
 
+    /// <summary>
+    /// In the answer to an own call: why what it pays may be lost. Read these before you send the transaction. Left out for none.
+    /// </summary>
+    public IReadOnlyList<string>? Warnings { get; init; }
+
     /// <summary>The key, where it asked for one and is done.</summary>
     public Hash256? Key { get; init; }
 

@@ -1,5 +1,6 @@
 using System.Globalization;
 using VaultGrid.Crypto.Ethereum;
+using VaultGrid.Model.Rules;
 
 namespace VaultGrid.Client;
 
@@ -81,6 +82,7 @@ public static class PolicySummary
                 );
         }
 
+        lines.AddRange(RuleReview.Loopholes(policy.Rules).Select(warning => new SummaryLine("warning", warning)));
         lines.AddRange(PasskeyHosts.Warnings(policy).Select(warning => new SummaryLine("warning", warning)));
         if (policy.Algorithms.Any(SigningAlgorithms.SignsDigest))
             lines.Add(new SummaryLine("warning", "raw digests are allowed: nobody can see what such a signature does"));

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using VaultGrid.Crypto.Ethereum;
+using VaultGrid.Model.Rules;
 
 namespace VaultGrid.Client;
 
@@ -103,7 +104,7 @@ public sealed record RequestBrief(
             RequestHeadline.Of(request, document, policy, keyPolicy, birth),
             [.. facts.OrderBy(rank)],
             change?.Differences ?? [],
-            warnings,
+            [.. warnings.OrderByDescending(RuleReview.IsLoophole)],
             [.. rest.Where(folds)],
             judge is null || context.Status is null || request.Policies is not null
                 ? null

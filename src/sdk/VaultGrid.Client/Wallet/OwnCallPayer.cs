@@ -114,7 +114,10 @@ public sealed class OwnCallPayer
             rules.Judge(reading, _account.Address, today.Policy.Quorum) is Judgement.Permitted permitted
             && permitted.Settlement.Decide(claim, use => use.Amount <= use.Limit.Most) is RuleVerdict.Admitted or RuleVerdict.Unscreened
             ? payment
-            : new Refusal(RefusalCode.PolicyRules, $"no permit of '{_account.KeyId}' lets '{claim.Caller}' sign this by its own call");
+            : OwnCallWarnings.AddTo(
+                new(RefusalCode.PolicyRules, $"no permit of '{_account.KeyId}' lets '{claim.Caller}' sign this by its own call"),
+                reading
+            );
     }
 
     /// <summary>

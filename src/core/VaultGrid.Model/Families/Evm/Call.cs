@@ -165,7 +165,15 @@ internal sealed record Call(EffectList List, EthereumAddress? Contract, Ethereum
 
     private void Transfers(string text, string asset, UInt256? amount, EthereumAddress? to, EthereumAddress? from, string? loss)
     {
-        List.Add(EffectOf(EffectKind.Transfer, text, from) with { Asset = asset, Amount = amount, Beneficiary = to?.ToString(), Loss = loss });
+        List.Add(
+            EffectOf(EffectKind.Transfer, text, from) with
+            {
+                Asset = asset,
+                Amount = amount,
+                Beneficiary = to?.ToString(),
+                Loss = loss,
+            }
+        );
         if (loss is not null)
             List.Warn(loss);
     }

@@ -222,7 +222,9 @@ internal sealed class RuleMatcher
     private void AddCalls(PolicyRule rule)
     {
         var calls = new RuleCalls(rule, _lookups);
-        _clauses.Add(("calling", (effect, _) => rule.Functions.Any(one => one.IsOperationOf(effect)) ? Fit.Yes : Called(effect, calls.Calling)));
+        _clauses.Add(
+            ("calling", (effect, _) => rule.Functions.Any(one => one.IsOperationOf(effect)) ? Fit.Yes : Called(effect, calls.Calling))
+        );
         if (rule.Tests.IsEmpty)
             return;
         _clauses.Add(("where", (effect, judged) => Called(effect, call => calls.Where(call, judged))));

@@ -73,6 +73,8 @@ internal sealed class FirstSharedKey : FirstKey
         var refusal = policy.CheckSize().Then(_ => KeyPolicy.Parse(policy.ToUtf8())).Refusal;
         if ((refusal?.Detail ?? (RuleReview.Mistakes(policy, Turn.Run.Now) is [var first, ..] ? first : null)) is { } mistake)
             throw GridFile.Wrong($"'rules': {mistake}");
+        foreach (var loophole in RuleReview.Loopholes(policy.Rules))
+            Turn.Run.Screen.Progress($"warning: {loophole}");
 
         static Hash256 StandIn(string identity) => Hash256.Sha256(System.Text.Encoding.UTF8.GetBytes(identity));
     }

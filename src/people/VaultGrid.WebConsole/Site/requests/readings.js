@@ -5,7 +5,19 @@ import { isApprover } from '../host.js';
 
 const READINGS_KEPT = 500;
 const OPEN_KEPT_MS = 60_000;
-const EFFECTS = ['transfer', 'allowance', 'revocation', 'delegation', 'ownership', 'deployment', 'message', 'call'];
+const EFFECTS = [
+  'transfer',
+  'allowance',
+  'revocation',
+  'delegation',
+  'ownership',
+  'deployment',
+  'message',
+  'call',
+  'staking',
+  'lending',
+  'proxy',
+];
 const AMOUNT = /^(?<value>\S+) (?<asset>.+)$/;
 const PAYEE = /^(?:(?<name>[^()]+) \((?<named>\w+)\)|(?<bare>\w+)), (?<standing>.+)$/;
 

@@ -113,7 +113,9 @@ internal abstract class PolicyKey(GridCaller caller, PolicyKeyState opened) : Ke
             var executed = await PsbtSigning
                 .FinishAsync(caller.Grid, request, () => caller.Grid.ExecuteApprovedAsync(call, [], cancel), null, cancel)
                 .ConfigureAwait(false);
-            return executed.Then(status => Verify(expected, status));
+            return executed.Then(status =>
+                Verify(expected, status).Then<SignResult>(signed => ((SignResult.Signed)signed).WarnedBy(status))
+            );
         }
     }
 

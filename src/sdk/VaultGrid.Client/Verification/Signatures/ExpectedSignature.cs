@@ -123,7 +123,9 @@ internal sealed class ExpectedSignature
             SigningSubject.Message message => signatures is [var one] ? [VerifyMessage(message, one)] : [],
             _ => isCounted ? [.. Reading.Parts.Zip(signatures, VerifyPart)] : [],
         };
-        return parts.Length == 0 || parts.Contains(null) ? Wrong : Assemble(new SignResult.Signed([.. parts.OfType<SignaturePart>()]));
+        return parts.Length == 0 || parts.Contains(null)
+            ? Wrong
+            : Assemble(new SignResult.Signed([.. parts.OfType<SignaturePart>()]) { Warnings = Reading.Losses });
     }
 
     private static SigningSubject SubjectOf(SignInput input, PublicKeyInfo key) =>

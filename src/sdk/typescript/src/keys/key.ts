@@ -13,6 +13,12 @@ import { childOf, rootOf } from './ed25519.js';
 
 /** A key of the grid, verified under the pins, for the signers of `@vaultgrid/client/solana` and `@vaultgrid/client/tron`. */
 export class Key {
+    /**
+     * Gets each warning of the grid about a transaction that a signer is about to hand out, such as a mint as the payee. If it throws,
+     * the signer fails with that error. By default it emits a warning of the process.
+     */
+    onWarning: (warning: string) => void = (warning) => process.emitWarning(warning, 'VaultGridWarning');
+
     private constructor(
         private readonly rest: Rest,
         private readonly identity: Identity,
@@ -65,6 +71,12 @@ export class Key {
      * @internal
      */
     async sign(asked: Omit<Asked, 'key'>): Promise<RequestStatus> {
+        const answer = await this.callAnywhere(asked);
+        for (const warning of answer.warnings ?? []) this.onWarning(warning);
+        return answer;
+    }
+
+    private async callAnywhere(asked: Omit<Asked, 'key'>): Promise<RequestStatus> {
         const call = async () => (await ownCall(this.rest, this.identity, { ...asked, key: this.stated })).signed;
         const before = `${this.stated.clusters}`;
         try {

@@ -173,7 +173,7 @@ internal sealed class SendAttempt(
         if (!(await ReserveAsync(priced, earlier, OwnCallLife)).Is(out var record, out var refusal))
             return refusal;
         Store(record, earlier);
-        var own = await Key.Handle.SignAsync(call.Account.InputOf(record.Transaction), Authorisation.OwnCall, CancellationToken.None);
+        var own = await core.SignByOwnCallAsync(Key, call.Account.InputOf(record.Transaction), CancellationToken.None);
         if (own.Is(out var result, out refusal))
             return await OfferAsync(record, SignedOf(result));
         if (call.Account.MayBeApproved(refusal))

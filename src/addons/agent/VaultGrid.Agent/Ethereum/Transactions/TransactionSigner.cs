@@ -51,7 +51,7 @@ internal sealed class TransactionSigner(AgentCore core, AccountSenders senders, 
 
         if (call.Account.TakesOwnCalls && !core.Requests.Has(key, name.AsSpan()))
         {
-            var own = await key.Handle.SignAsync(input, Authorisation.OwnCall, aborted);
+            var own = await core.SignByOwnCallAsync(key, input, aborted);
             if (own.Refusal is not { } refusal || !call.Account.MayBeApproved(refusal))
                 return own;
         }

@@ -20,7 +20,9 @@ internal sealed class LoopholeSearch(PolicyRules rules, RuleMatcher open, RuleMa
     public static IEnumerable<string> In(PolicyRules rules) =>
         rules
             .Permits.Select(open =>
-                rules.Permits.Select(limited => new LoopholeSearch(rules, open, limited).Warning()).FirstOrDefault(found => found is not null)
+                rules
+                    .Permits.Select(limited => new LoopholeSearch(rules, open, limited).Warning())
+                    .FirstOrDefault(found => found is not null)
             )
             .OfType<string>();
 
@@ -70,23 +72,56 @@ internal sealed class LoopholeSearch(PolicyRules rules, RuleMatcher open, RuleMa
         {
             yield return payment;
             if (!isCoin)
-                yield return payment with { Kind = EffectKind.Allowance, Text = $"allow {payee} to take all {asset.Symbol}" };
-            if (open.Rule.Totals.IsEmpty && limited.Rule.Totals.Any(total => total.Amount.Symbol == asset.Symbol || total.Amount.Symbol == rules.Lookups.Money))
-                yield return payment with { Amount = 1, Text = $"{payment.Text} in many small payments" };
+                yield return payment with
+                {
+                    Kind = EffectKind.Allowance,
+                    Text = $"allow {payee} to take all {asset.Symbol}",
+                };
+            if (
+                open.Rule.Totals.IsEmpty
+                && limited.Rule.Totals.Any(total => total.Amount.Symbol == asset.Symbol || total.Amount.Symbol == rules.Lookups.Money)
+            )
+                yield return payment with
+                {
+                    Amount = 1,
+                    Text = $"{payment.Text} in many small payments",
+                };
         }
 
         if (isCoin && limited.Rule.Covers(EffectKind.Staking))
-            yield return payment with { Kind = EffectKind.Staking, Text = $"stake all {asset.Symbol}" };
+            yield return payment with
+            {
+                Kind = EffectKind.Staking,
+                Text = $"stake all {asset.Symbol}",
+            };
         if (isCoin && limited.Rule.Covers(EffectKind.Lending))
-            yield return payment with { Kind = EffectKind.Lending, Text = $"lend what all {asset.Symbol} yields to {payee}" };
+            yield return payment with
+            {
+                Kind = EffectKind.Lending,
+                Text = $"lend what all {asset.Symbol} yields to {payee}",
+            };
 
         var power = payment with { Asset = null, Contract = null };
-        yield return power with { Kind = EffectKind.Delegation, Text = $"give the whole account to the code of {payee}" };
-        yield return power with { Kind = EffectKind.Ownership, Text = $"make {payee} the owner of what the account controls" };
+        yield return power with
+        {
+            Kind = EffectKind.Delegation,
+            Text = $"give the whole account to the code of {payee}",
+        };
+        yield return power with
+        {
+            Kind = EffectKind.Ownership,
+            Text = $"make {payee} the owner of what the account controls",
+        };
         foreach (var contract in ContractsThatMove(asset))
         {
             var text = $"pay all {(isCoin ? "of any token" : asset.Symbol)} to {Stranger} by a call that can't be read";
-            yield return power with { Kind = EffectKind.Call, Text = text, Contract = contract, Beneficiary = null };
+            yield return power with
+            {
+                Kind = EffectKind.Call,
+                Text = text,
+                Contract = contract,
+                Beneficiary = null,
+            };
         }
     }
 
@@ -108,8 +143,13 @@ internal sealed class LoopholeSearch(PolicyRules rules, RuleMatcher open, RuleMa
         var isMeant = harm.Kind != EffectKind.Call && open.Rule.Names(harm.Kind);
         var movesFunds = harm.Kind is EffectKind.Call or EffectKind.Transfer or EffectKind.Allowance;
         return from function in open.Rule.Functions
-            where isMeant || (movesFunds && (CallReach.TokenSelectors.Contains(function.Selector) || family.CanMoveFunds(function.Selector)))
-            select harm with { Function = function.Selector, Operation = function.Selector };
+            where
+                isMeant || (movesFunds && (CallReach.TokenSelectors.Contains(function.Selector) || family.CanMoveFunds(function.Selector)))
+            select harm with
+            {
+                Function = function.Selector,
+                Operation = function.Selector,
+            };
     }
 
     // A forbid with 'from' leaves the other accounts open.

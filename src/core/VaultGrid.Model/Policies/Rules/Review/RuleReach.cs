@@ -54,7 +54,8 @@ internal sealed class RuleReach(PolicyRule rule, PolicyRules rules)
     // Rules and tokens name only chains of known families.
     private static ChainFamily FamilyOf(string chain) => ChainFamilies.Of(chain).Value;
 
-    private static bool HasAsset(EffectKind kind) => kind is EffectKind.Transfer or EffectKind.Allowance or EffectKind.Revocation || IsOfCoin(kind);
+    private static bool HasAsset(EffectKind kind) =>
+        kind is EffectKind.Transfer or EffectKind.Allowance or EffectKind.Revocation || IsOfCoin(kind);
 
     private static bool IsOfCoin(EffectKind kind) => kind is EffectKind.Staking or EffectKind.Lending;
 
@@ -119,7 +120,9 @@ internal sealed class RuleReach(PolicyRule rule, PolicyRules rules)
         if (assets.Count == 0)
             return $"none of its assets is declared on {chain}; add a 'token' line, or name another chain";
         if (IsOfCoin(kind))
-            return assets.Exists(token => token.Contract == Effect.Coin) ? null : $"{kind.Name()} is counted in a chain's own coin; name that";
+            return assets.Exists(token => token.Contract == Effect.Coin)
+                ? null
+                : $"{kind.Name()} is counted in a chain's own coin; name that";
         return kind != EffectKind.Transfer && assets.TrueForAll(token => token.Contract == Effect.Coin)
             ? $"a chain's own coin has no {kind.Name()}; name a token"
             : null;
