@@ -115,6 +115,7 @@ public abstract class BitcoinNodeContract : IDisposable
         var block = await Client.ActivityAsync(await Client.HeightAsync().Value()).Value();
         var deposit = Assert.Single(block.Transfers, transfer => transfer.To == AddressOf(script));
         Assert.StartsWith("bcrt1q", Assert.Single(block.SendersOf(deposit.Transaction!)), StringComparison.Ordinal);
+        Assert.Equal(block.SendersOf(deposit.Transaction!), await Client.SendersAsync(deposit.Transaction!, block.Hash).Value());
         Assert.Equal([(Funds, 2)], await CoinsAsync(wallet));
 
         var scanned = Assert.Single(await Client.UnspentActivityAsync([deposit.To!], 1, block.Number).Value());

@@ -18,6 +18,7 @@ internal sealed partial class BitcoinMethods(MemoryBitcoin chain, MemoryNode nod
             ("getblockhash", [{ } height]) => BlockHash((ulong)height),
             ("getblockheader", [var hash]) => Header(BlockOf(hash).Header),
             ("getblock", [var hash, _]) => BlockOf(hash).Encoded,
+            ("getrawtransaction", [var id, _, var hash]) => SpentOutputs(IdOf(id), BlockOf(hash)),
             ("estimatesmartfee", _) => new JsonObject { ["feerate"] = PerKvB(chain.MarketRate) },
             ("getmempoolinfo", []) => PoolInfo(),
             ("getmempoolentry", [var id]) => PoolEntry(IdOf(id)),
@@ -48,6 +49,17 @@ internal sealed partial class BitcoinMethods(MemoryBitcoin chain, MemoryNode nod
             ["amount"] = Bitcoin(coin.Amount.Satoshi),
             [age.Name] = age.Value,
         };
+
+    private static JsonObject SpentOutputs(uint256 id, BitcoinBlock block)
+    {
+        var entry = block.Entries.FirstOrDefault(one => one.Id == id)
+            ?? throw BitcoinErrors.NotFound("No such transaction found in the provided block");
+        var outputs = entry.Inputs.Select(coin => new JsonObject
+        {
+            ["scriptPubKey"] = new JsonObject { ["hex"] = coin.ScriptPubKey.ToHex() },
+        });
+        return new() { ["vin"] = outputs.ToJsonArray(output => new JsonObject { ["prevout"] = output }) };
+    }
 
     private JsonObject ChainInfo() =>
         new()

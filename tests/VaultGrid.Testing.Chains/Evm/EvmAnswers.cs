@@ -53,7 +53,10 @@ internal static class EvmAnswers
             ];
     }
 
-    public static JsonObject Trace(EvmReceipt receipt)
+    public static JsonObject Trace(EvmReceipt receipt) =>
+        new() { ["txHash"] = receipt.Transaction.Hash.ToString(), ["result"] = TopFrame(receipt) };
+
+    public static JsonObject TopFrame(EvmReceipt receipt)
     {
         var message = receipt.Transaction.Message;
         var top = Frame(new(message.From, message.To, message.Value));
@@ -61,7 +64,7 @@ internal static class EvmAnswers
             top["calls"] = receipt.Moves.Where(move => move.From == EvmMachine.Forwarder).ToJsonArray(Frame);
         else
             top["error"] = "execution reverted";
-        return new() { ["txHash"] = receipt.Transaction.Hash.ToString(), ["result"] = top };
+        return top;
     }
 
     private static JsonObject Frame(EvmMove move) =>

@@ -20,6 +20,9 @@ internal sealed class EvmMethods(MemoryEvm chain, MemoryNode node) : IRpcMethods
             ("eth_getBlockByNumber", [var at, { } isWhole]) => Block(at.Text(), (bool)isWhole),
             ("eth_getBlockReceipts", [var at]) => Receipts(at.Text()),
             ("debug_traceBlockByHash", [var at, _]) => BlockAt(at).Receipts.ToJsonArray(EvmAnswers.Trace),
+            ("debug_traceTransaction", [var hash, _]) => FindMined(Hash256.Parse(hash.Text())) is var (_, receipt)
+                ? EvmAnswers.TopFrame(receipt)
+                : throw EvmErrors.Refused("transaction not found"),
             ("eth_getBalance", [var holder, var at]) => ReadBalances(at, state => Quantity(state.BalanceOf(AddressOf(holder.Text())))),
             ("eth_getTransactionCount", [var account, var at]) => Quantity(Nonce(AddressOf(account.Text()), at)),
             ("eth_getCode", [var account, _]) => chain.Machine.HasCode(AddressOf(account.Text())) ? "0xfe" : "0x",

@@ -39,6 +39,7 @@ public sealed record BlockActivity(
 
     /// <summary>
     /// Bitcoin: the addresses that the inputs of one of its transactions show. An empty one stands for those that aren't told.
+    /// EVM: the signer of one that took effect, and what it called.
     /// </summary>
     public Func<string, IEnumerable<string>> SendersOf { get; init; } = _ => [];
 

@@ -121,7 +121,7 @@ public sealed record Movement
     [Id(26), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public BlockRange? Span { get; init; }
 
-    /// <summary>Bitcoin: the addresses that the inputs of a deposit's transaction show; else null.</summary>
+    /// <summary>Who paid a deposit, with an empty text for those who aren't told. Null where that is its party alone.</summary>
     [Id(27), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ImmutableList<string>? Senders { get; init; }
 

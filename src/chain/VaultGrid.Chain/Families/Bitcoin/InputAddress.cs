@@ -9,21 +9,15 @@ internal static class InputAddress
     private const byte LeafVersion = 0xc0,
         Annex = 0x50;
 
-    // Each deposit of a transaction stores them.
-    private const int MostSenders = 100;
-
-    /// <summary>The addresses that inputs show, with an empty one at the end where that is not all of them.</summary>
-    public static string[] AllOf(IEnumerable<(Script Script, WitScript Witness)> inputs, BitcoinNetwork network)
-    {
-        var all = inputs.Select(input => Of(input.Script, input.Witness, network)).Distinct().ToList();
-        string[] shown = [.. all.OfType<string>().Take(MostSenders)];
-        return shown.Length < all.Count ? [.. shown, ""] : shown;
-    }
+    /// <summary>The addresses that inputs show, with an empty one for those that show none.</summary>
+    public static string[] AllOf(IEnumerable<(Script Script, WitScript Witness)> inputs, BitcoinNetwork network) =>
+        [.. inputs.Select(input => Of(input.Script, input.Witness, network) ?? "").Distinct()];
 
     public static string? Of(Script script, WitScript witness, BitcoinNetwork network) =>
-        LockOf(script, witness) is { } spent
-            ? Crypto.Bitcoin.BitcoinAddress.Of(LockingScript.Of(spent.ToBytes()), network)?.ToString()
-            : null;
+        LockOf(script, witness) is { } spent ? OfSpent(spent, network) : null;
+
+    public static string? OfSpent(Script spent, BitcoinNetwork network) =>
+        Crypto.Bitcoin.BitcoinAddress.Of(LockingScript.Of(spent.ToBytes()), network)?.ToString();
 
     private static Script? LockOf(Script script, WitScript witness) =>
         (script.ToOps().Select(op => op.PushData).ToArray(), witness.Pushes.ToArray()) switch
@@ -32,7 +26,9 @@ internal static class InputAddress
             ([], [_, .., [var first, ..] last]) when (first & 0xfe) != LeafVersion && first != Annex => new Script(last)
                 .WitHash
                 .ScriptPubKey,
-            ([_, { } key], []) when IsKey(key) => new NBitcoin.KeyId(Hash160Of(key)).ScriptPubKey,
+
+            // Miners take further pushes before the signature, which must not make a key look like a script.
+            ([_, .., { } key], []) when IsKey(key) => new NBitcoin.KeyId(Hash160Of(key)).ScriptPubKey,
             ([{ } nested], [_, ..]) => new Script(nested).Hash.ScriptPubKey,
             ([_, .., { } redeemed], []) => new Script(redeemed).Hash.ScriptPubKey,
             _ => null,

@@ -42,6 +42,10 @@ public sealed partial class EvmChain
     public async Task<Outcome<BlockActivity>> UntracedActivityAsync(ulong number, CancellationToken cancellationToken = default) =>
         (await AgreeOnBlockAsync(number, isThorough: true, cancellationToken)).Then<BlockActivity>(block => Untraced(block));
 
+    /// <summary>Who called whom in a transaction. It needs <c>debug_traceTransaction</c>; null where tracing is switched off.</summary>
+    public async Task<TransactionCallers?> CallersAsync(string transaction, CancellationToken cancellationToken = default) =>
+        Settings.Traces ? await TransactionCallers.ReadAsync(_nodes, transaction, cancellationToken) : null;
+
     private static BlockActivity Untraced(AgreedBlock block) =>
         block.Calls.Count == 0 ? block.Activity : block.With([], new(BlockPart.Traces, [], "tracing is switched off") { IsLasting = true });
 

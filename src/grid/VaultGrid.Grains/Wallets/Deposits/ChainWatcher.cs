@@ -25,7 +25,7 @@ internal sealed partial class ChainWatcher(
     private readonly MovementFinder _finder = new(chain, store, accounts, tokens, forgotten);
     private readonly AddressBooks _books = new(store, reconciliations);
     private readonly DecimalsCheck _decimals = new(chain);
-    private readonly DepositScreening _screening = new(store, accounts, tokens);
+    private readonly DepositScreening _screening = new(store, accounts, tokens, new DepositSenders(chain));
     private bool _isAtHead;
 
     /// <summary>The height of the nodes' newest block at the last step.</summary>

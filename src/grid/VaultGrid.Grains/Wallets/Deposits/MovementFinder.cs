@@ -81,7 +81,7 @@ internal sealed class MovementFinder(
             Asset = asset,
             Amount = transfer.Amount,
             Party = isIncoming ? transfer.From : transfer.To,
-            Senders = transfer.Output is null ? null : [.. block.SendersOf(transfer.Transaction!)],
+            Senders = isIncoming ? DepositSenders.InBlock(block, transfer) : null,
             Transaction = transfer.Transaction,
             Position = transfer.Position,
             Output = transfer.Output,

@@ -109,6 +109,9 @@ internal abstract class ChainLink : IDisposable
     /// <summary>What can be read of all that a block moves. A thorough reading takes more calls for what the nodes fail to give.</summary>
     public abstract Task<Outcome<BlockActivity>> ActivityAsync(ulong height, bool isThorough, CancellationToken cancellationToken);
 
+    /// <summary>Asks the nodes who paid in a transaction. What they fail to tell is <see cref="DepositSenders.Untold"/>.</summary>
+    public abstract Task<TransactionSenders> SendersAsync(string transaction, ChainBlock block, CancellationToken cancellationToken);
+
     /// <summary>The addresses that make up an account's own balance.</summary>
     public abstract IEnumerable<(string Address, string Path)> OwnAddresses(WalletAccount account);
 

@@ -6,12 +6,16 @@ namespace VaultGrid.Grains.Wallets;
 /// <summary>
 /// Holds the deposits of screened accounts, for one chain's watcher. A deposit, its case and its event change in one commit.
 /// </summary>
-internal sealed class DepositScreening(IDepositStore store, IWalletStore accounts, AccountTokens keys)
+internal sealed class DepositScreening(IDepositStore store, IWalletStore accounts, AccountTokens keys, DepositSenders senders)
 {
     private readonly Dictionary<string, Refusal?> _read = [];
 
-    /// <summary>Forgets which keys were read. A step reads each once.</summary>
-    public void BeginStep() => _read.Clear();
+    /// <summary>Forgets which keys and senders were read. A step reads each once.</summary>
+    public void BeginStep()
+    {
+        _read.Clear();
+        senders.BeginStep();
+    }
 
     /// <summary>Records a deposit as seen or final, and held where its key's rules say so. While nobody can tell, it stays seen.</summary>
     public async Task<Movement> MoveAsync(WatchChange change, Movement deposit, MovementState state, CancellationToken cancellationToken)
@@ -22,7 +26,7 @@ internal sealed class DepositScreening(IDepositStore store, IWalletStore account
             return change.Amend(deposit with { Due = change.State.Final + 1 });
         if (keys.KeyOf(deposit.Account) is not { Policy.Rules.DepositScreener: not null } key)
             return change.Move(deposit with { Screening = null }, state);
-        deposit = deposit.Held(key, change.Now);
+        deposit = await HeldAsync(deposit, key, change.Now, cancellationToken);
         if (state == MovementState.Seen)
             return change.Move(deposit, state);
 
@@ -43,7 +47,7 @@ internal sealed class DepositScreening(IDepositStore store, IWalletStore account
             if (keys.KeyOf(ofAccount.Key) is not { } key)
                 continue;
             foreach (var deposit in ofAccount.Where(deposit => deposit.State == MovementState.Final && NeedsHold(deposit, key.Policy)))
-                await ListAsync(change, change.Screen(deposit.Held(key, change.Now)), cancellationToken);
+                await ListAsync(change, change.Screen(await HeldAsync(deposit, key, change.Now, cancellationToken)), cancellationToken);
         }
 
         return null;
@@ -103,6 +107,9 @@ internal sealed class DepositScreening(IDepositStore store, IWalletStore account
             }
         }
     }
+
+    private async Task<Movement> HeldAsync(Movement deposit, WalletKey key, DateTimeOffset now, CancellationToken cancellationToken) =>
+        (await senders.CompleteAsync(deposit, cancellationToken)).Held(key, now);
 
     private async Task<Movement> ListAsync(WatchChange change, Movement deposit, CancellationToken cancellationToken)
     {

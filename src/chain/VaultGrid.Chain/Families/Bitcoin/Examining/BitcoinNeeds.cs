@@ -67,6 +67,11 @@ public static class BitcoinNeeds
         Optional("getmempoolentry", "A replacement doesn't count the fees of transactions that spend the payment.", (trial, method) =>
             trial.KnockAsync(method, NoTransaction)
         ),
+        Optional(
+            "getrawtransaction",
+            "A screened deposit's senders are one node's word, and one from Taproot waits for a person.",
+            (trial, method) => trial.KnockAsync(method, NoTransaction)
+        ),
         Optional("uptime", "A restart during a search whose answer was lost can go unnoticed.", (trial, method) => trial.CallAsync(method)),
         Optional(
                 "getblock",

@@ -37,10 +37,12 @@ internal sealed record AgreedBlock(BlockActivity Activity, IReadOnlyList<Hash256
             .. BlockTransfers.Effective([new(null, $"tips of block {frame.Number}", null, frame.Miner, tips)]),
         ];
         List<TracedCall> calls = [.. agreed.Select(transaction => transaction.Call).OfType<TracedCall>()];
+        var callsByHash = calls.ToLookup(call => call.Transaction.ToString(), call => call.Own);
         var activity = new BlockActivity(frame.Number, frame.Hash, frame.ParentHash, frame.Time, transfers)
         {
             Payees = [.. answers.SelectMany(answer => answer.Payees).Distinct()],
-            Succeeded = [.. calls.Select(call => call.Transaction.ToString())],
+            Succeeded = [.. callsByHash.Select(call => call.Key)],
+            SendersOf = hash => callsByHash[hash].SelectMany(call => new[] { call.From.ToString(), call.To.ToString() }),
             MayLackLogs = answers.Exists(answer => !answer.FitsBloom),
         };
         return new(Lacking(activity, unread), listed ?? new([]), calls);

@@ -89,8 +89,10 @@ public static class EvmNeeds
                 (trial, method) => trial.TraceBlockAsync(method)
             )
             .OnlyIf(trial => trial.Settings.Traces),
-        Optional("debug_traceTransaction", "A block that is too heavy to trace whole isn't traced in parts.", (trial, method) =>
-                trial.TraceTransactionAsync(method)
+        Optional(
+                "debug_traceTransaction",
+                "A block that is too heavy to trace whole isn't traced in parts. A screened deposit that a contract paid waits for a person.",
+                (trial, method) => trial.TraceTransactionAsync(method)
             )
             .OnlyIf(trial => trial.Settings.Traces),
     ];

@@ -86,6 +86,16 @@ internal sealed class BitcoinLink(string name, ChainSettings settings, TimeProvi
     public override Task<Outcome<BlockActivity>> ActivityAsync(ulong height, bool isThorough, CancellationToken cancellationToken) =>
         _client.ActivityAsync(height, cancellationToken);
 
+    public override async Task<TransactionSenders> SendersAsync(string transaction, ChainBlock block, CancellationToken cancellationToken)
+    {
+        if ((await _client.SendersAsync(transaction, block.Hash, cancellationToken)).Is(out var senders, out var refusal))
+            return _ => senders;
+
+        // Nodes that forbid the method, or have pruned the block, leave what the block showed.
+        return deposit =>
+            refusal.Code == RefusalCode.ChainRefused ? deposit.Senders ?? [] : deposit.AllSenders().Append(DepositSenders.Untold);
+    }
+
     public override IEnumerable<(string Address, string Path)> OwnAddresses(WalletAccount account)
     {
         var opened = AccountOf(account);

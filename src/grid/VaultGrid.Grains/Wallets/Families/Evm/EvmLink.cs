@@ -84,6 +84,17 @@ internal sealed class EvmLink : ChainLink, IBalanceHistory
     public override Task<Outcome<BlockActivity>> ActivityAsync(ulong height, bool isThorough, CancellationToken cancellationToken) =>
         _client.ReadActivityAsync(height, isThorough, cancellationToken);
 
+    public override async Task<TransactionSenders> SendersAsync(string transaction, ChainBlock block, CancellationToken cancellationToken)
+    {
+        var trace = await _client.CallersAsync(transaction, cancellationToken);
+        return deposit =>
+        {
+            EthereumAddress? token = deposit.Asset.Contract is { } contract ? EthereumAddress.Parse(contract).Value : null;
+            var callers = trace?.Paying(EthereumAddress.Parse(deposit.Address).Value, token);
+            return deposit.AllSenders().Concat(callers?.Select(caller => caller.ToString()) ?? [DepositSenders.Untold]);
+        };
+    }
+
     public override IEnumerable<(string Address, string Path)> OwnAddresses(WalletAccount account) => [(account.Address, account.Path)];
 
     public override Func<DerivationPath, ExtendedPublicKey, Outcome<string>> DepositAddresses(WalletAccount account, WalletKey key) =>

@@ -1,0 +1,49 @@
+using VaultGrid.Chain;
+using VaultGrid.Grains.Wallets;
+
+namespace VaultGrid.Grains.Tests.Wallets;
+
+// Who counts as the sender of a deposit.
+public sealed partial class ScreeningTests
+{
+    [Fact]
+    public async Task Coin_through_contracts_names_its_signer_and_the_callers_on_the_way_and_nobody_beside_it()
+    {
+        await using var account = await ScreenedAccount.OpenAsync(screening, holdsDeposits: true);
+        var payer = await DeployAsync('1', CallTo(await account.Swept.AddressOfAsync("mallory"), wei: 7));
+        var middle = await DeployAsync('2', CallTo(payer, wei: 0));
+        var beside = await DeployAsync('3', CallTo(Sanctioned, wei: 1));
+        var entry = await DeployAsync('4', CallTo(beside, wei: 0) + CallTo(middle, wei: 0));
+        await PayFromSanctionedAsync(entry);
+        await UntilDepositsAsync(account, DepositStates.Held);
+
+        account.Screener.List(Sanctioned);
+        account.StartScreener();
+
+        Assert.Equal([payer, Sanctioned, entry, middle], (await RefusedAsync(account)).Deposit!.Senders!);
+    }
+
+    [Theory]
+    [InlineData("token", "router,signer")]
+    [InlineData("router", "router,owner,signer,")]
+    public void Block_tells_all_senders_of_a_token_only_where_its_signer_called_the_token(string callee, string senders)
+    {
+        ValueTransfer[] transfers = [Moved("owner", "router"), Moved("another", "stranger"), Moved("router", "customer")];
+        var block = new BlockActivity(1, "", "", default, transfers) { SendersOf = _ => ["signer", callee] };
+
+        Assert.Equal(senders.Split(','), DepositSenders.InBlock(block, transfers[^1]));
+
+        static ValueTransfer Moved(string from, string to) => new("hash", "log 0", from, to, 1) { Contract = "token" };
+    }
+
+    // CALL without data, and an invalid jump where it fails, so that the estimate of gas covers it.
+    private static string CallTo(string address, byte wei) => $"5f5f5f5f60{wei:x2}73{address[2..]}5af1155f57";
+
+    private async Task<string> DeployAsync(char digit, string code)
+    {
+        var address = $"0x75{new string(digit, 38)}";
+        await Site.Chain.CallAsync("anvil_setCode", address, $"0x{code}");
+        await Site.Chain.CallAsync("anvil_setBalance", address, "0xff");
+        return address;
+    }
+}
