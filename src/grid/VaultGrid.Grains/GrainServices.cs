@@ -111,6 +111,7 @@ public static class GrainServices
         services.AddSingleton<LedgerKeepers>();
         services.AddSingleton<ForgottenAccounts>();
         services.AddSingleton<JournalIndex>();
+        services.AddSingleton<CaseLookup>();
         services.AddSingleton<VerdictIntake>();
         services.AddSingleton<WalletRequests>();
     }

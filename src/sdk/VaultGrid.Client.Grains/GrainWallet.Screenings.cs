@@ -12,6 +12,9 @@ internal sealed partial class GrainWallet
         CancellationToken cancellationToken
     )
     {
+        if (query.Case is { } name)
+            return await PageAsync(query, () => Screenings.FindAsync(key, name, cancellationToken), ScreeningMapping.ToStatus)
+                .ConfigureAwait(false);
         var states = Enum.GetValues<ScreeningState>();
         if (states.Where(state => state.Name() == (query.State ?? ScreeningStates.Waiting)).ToList() is not [var wanted])
             return new Refusal(RefusalCode.PageInvalid, $"state is one of {string.Join(", ", states.Select(state => state.Name()))}");
@@ -31,8 +34,10 @@ internal sealed partial class GrainWallet
         ScreeningVerdict verdict,
         CancellationToken cancellationToken
     ) =>
-        GrainDoor.AskAsync(
-            () => Screenings.AnswerAsync(key, verdict.Sheet, ScreeningMapping.ToCommand(verdict), cancellationToken),
-            ScreeningMapping.ToStatus
-        );
+        MeasureNames.Parse(verdict.Measure) is null
+            ? Task.FromResult<Outcome<ScreeningStatus>>(new Refusal(RefusalCode.ApprovalMalformed, "a measure is 'block' or 'freeze'"))
+            : GrainDoor.AskAsync(
+                () => Screenings.AnswerAsync(key, verdict.Sheet, ScreeningMapping.ToCommand(verdict), cancellationToken),
+                ScreeningMapping.ToStatus
+            );
 }

@@ -39,6 +39,7 @@ public static class Differences
         ["prices"] = "price",
         ["r"] = "read witnesses",
         ["refresh"] = "seconds between refreshes",
+        ["reviewers"] = "reviewer of cases",
         ["rights"] = "right",
         ["rules"] = "rule",
         ["tee"] = "TEE clause",
@@ -66,8 +67,8 @@ public static class Differences
 
         Difference WithRole(Difference difference) =>
             (difference.Kind == Difference.Added ? after : before) is var policy
-            && policy.Permissions.Any(permission => permission.ToString() == difference.Value && policy.OnlyScreens(permission))
-                ? new(difference.Kind, "screener", difference.Value)
+            && policy.Permissions.Where(one => one.ToString() == difference.Value && policy.OnlyScreens(one)).ToList() is [var permission]
+                ? new(difference.Kind, policy.Reviews(permission) ? "reviewer" : "screener", difference.Value)
                 : difference;
 
         Difference WithCode(Difference difference) =>

@@ -57,6 +57,8 @@ public static class Loosenings
             yield return Of("rules", $"'{forbid}' ends");
         if (before.DepositScreener is { } screener && screener != after.DepositScreener)
             yield return Of("screening", $"deposits are no longer screened by {screener}");
+        foreach (var reviewer in after.Reviewers.Except(before.Reviewers))
+            yield return Of("screening", $"{reviewer} alone may clear payments and deposits in any screener's place");
         foreach (var group in after.Groups)
         {
             if (before.Groups.Any(old => old.Name == group.Name && group.Members.Except(old.Members).Any()))

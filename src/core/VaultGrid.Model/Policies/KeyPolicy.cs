@@ -124,11 +124,15 @@ public sealed record KeyPolicy
     public NamedAdmin Named(string identity) =>
         new(identity, Names.Where(named => named.Identity == identity).Select(named => named.Name).FirstOrDefault());
 
-    /// <summary>True for a client that is listed as a screener, and so has nothing signed: no permit names it as a caller.</summary>
+    /// <summary>True for a client that is listed as a screener or reviewer, and has nothing signed: no permit has it as caller.</summary>
     public bool OnlyScreens(KeyGrant permission) =>
         permission.Operations == KeyOperations.Sign
         && CertificateIdentity.Parse(permission.Identity).Is(out var client, out _)
-        && Rules?.Screeners.Except(Rules.Rules.SelectMany(rule => rule.Callers)).Contains(client.Name) is true;
+        && Rules?.Clients.Except(Rules.Rules.SelectMany(rule => rule.Callers)).Contains(client.Name) is true;
+
+    /// <summary>True for a client that is listed as a reviewer.</summary>
+    public bool Reviews(KeyGrant permission) =>
+        CertificateIdentity.Parse(permission.Identity).Is(out var client, out _) && Rules?.Reviewers.Contains(client.Name) is true;
 
     /// <summary>The requests that stay open. A copy with another predecessor keeps none, so none is kept by mistake.</summary>
     internal KeptRequests Kept
@@ -138,7 +142,11 @@ public sealed record KeyPolicy
     } = KeptRequests.None;
 
     private bool NeedsVersion7 =>
-        !Kept.IsEmpty || !Lifts.IsEmpty || !OwnPasskeys.IsEmpty || Rules?.Rules.Any(rule => rule.NeedsVersion7) is true;
+        !Kept.IsEmpty
+        || !Lifts.IsEmpty
+        || !OwnPasskeys.IsEmpty
+        || Rules is { Reviewers.IsEmpty: false }
+        || Rules?.Rules.Any(rule => rule.NeedsVersion7) is true;
 
     private bool NeedsScreeningVersion => Rules is { Prices.IsEmpty: false } or { Screeners.IsEmpty: false };
 
@@ -189,6 +197,8 @@ public sealed record KeyPolicy
             writer.AddAll("prices", Rules.Prices);
         if (Rules?.DepositScreener is { } screener)
             writer.Add("depositScreener", (object)screener);
+        if (Rules is { Reviewers.IsEmpty: false })
+            writer.AddAll(ReviewerList.Member, Rules.Reviewers);
         Passkeys?.AddTo(writer);
         if (!OwnPasskeys.IsEmpty)
             writer.AddAll(OwnPasskeyList.Member, OwnPasskeys);

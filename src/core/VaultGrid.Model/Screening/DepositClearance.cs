@@ -8,7 +8,7 @@ public static class DepositClearance
     /// <summary>The sheet's name for the deposit itself, among its <see cref="ScreeningSheet.Uses"/>.</summary>
     public static string UseOf(string deposit) => $"deposit/{deposit}";
 
-    /// <summary>True where the policy's screener of deposits has cleared it, or a quorum of its administrators has released it.</summary>
+    /// <summary>True where the screener of deposits or a reviewer has cleared it, or the policy's quorum has released it.</summary>
     /// <param name="policy">The key's policy, which lists their public keys.</param>
     /// <param name="verdicts">The verdicts on one sheet. Those that don't count are passed over.</param>
     public static bool Holds(
@@ -23,8 +23,8 @@ public static class DepositClearance
             if (!RoleCertificate.Parse(certificate.Span).Is(out var signer, out _))
                 continue;
             if (
-                VerdictCheck.OfScreener(policy, signer, statement, signature.Span).Is(out var name, out _)
-                && name == policy.Rules!.DepositScreener
+                VerdictCheck.SpeaksFor(policy, signer, statement, signature.Span).Is(out var names, out _)
+                && names.Any(name => name == policy.Rules!.DepositScreener)
             )
                 return true;
             if (VerdictCheck.OfAdmin(policy, signer, statement, signature.Span).Refusal is null)

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Model;
@@ -23,7 +24,7 @@ public static class VerdictCheck
             ? Verify(policy, signer, statement, signature).Then<string>(_ => signer.Identity.Name)
             : new Refusal(
                 RefusalCode.ApprovalStranger,
-                $"{signer.Identity} with this key is no screener of the policy of '{policy.KeyId}'"
+                $"{signer.Identity} with this key is no screener or reviewer of the policy of '{policy.KeyId}'"
             );
     }
 
@@ -38,6 +39,26 @@ public static class VerdictCheck
                 RefusalCode.ApprovalStranger,
                 $"{signer.Identity} with this key is not among the administrators of '{policy.KeyId}'"
             );
+    }
+
+    /// <summary>The screeners whose word a signed statement is: a screener's own name, and all for a reviewer.</summary>
+    public static Outcome<ImmutableArray<string>> SpeaksFor(
+        KeyPolicy policy,
+        RoleCertificate signer,
+        VerdictStatement statement,
+        ReadOnlySpan<byte> signature
+    ) =>
+        IsReviewer(policy, signer)
+            ? Verify(policy, signer, statement, signature).Then<ImmutableArray<string>>(_ => policy.Rules!.Screeners)
+            : OfScreener(policy, signer, statement, signature).Then<ImmutableArray<string>>(name => ImmutableArray.Create(name));
+
+    /// <summary>True where the policy names this client, with this public key, as a reviewer.</summary>
+    public static bool IsReviewer(KeyPolicy policy, RoleCertificate client)
+    {
+        ArgumentNullException.ThrowIfNull(policy);
+        ArgumentNullException.ThrowIfNull(client);
+        return policy.CheckPermission(client, KeyOperations.Sign).Refusal is null
+            && policy.Rules?.Reviewers.Contains(client.Identity.Name) is true;
     }
 
     private static Outcome<Done> Verify(KeyPolicy policy, RoleCertificate signer, VerdictStatement statement, ReadOnlySpan<byte> signature)

@@ -7,7 +7,7 @@ namespace VaultGrid.Model;
 /// <param name="Sheet">The hash of the sheet.</param>
 /// <param name="Clears">False for a refusal.</param>
 /// <param name="Time">When it was given, in whole seconds.</param>
-/// <param name="Reason">SHA-256 of the reason in UTF-8.</param>
+/// <param name="Reason">SHA-256 of the reason in UTF-8, or what <see cref="Qualified"/> has made of that.</param>
 public sealed record VerdictStatement(Hash256 Sheet, bool Clears, DateTimeOffset Time, Hash256 Reason)
 {
     /// <summary>How long enclaves take a verdict for a payment's first signature.</summary>
@@ -38,6 +38,20 @@ public sealed record VerdictStatement(Hash256 Sheet, bool Clears, DateTimeOffset
         var clearance = (new VerdictStatement(sheet, Clears: true, reader.Time(), reader.Hash()), reader.Rest());
         return reader.End("a clearance", out var refusal) ? clearance : refusal;
     }
+
+    /// <summary>The statement that also orders a measure, or names a freeze. With neither it stays as it is.</summary>
+    /// <param name="measure">What is ordered.</param>
+    /// <param name="freeze">The <see cref="Hash"/> of the deposit's last freeze. No verdict from before that freeze can name it.</param>
+    public VerdictStatement Qualified(DepositMeasure measure, Hash256? freeze) =>
+        measure == DepositMeasure.None && freeze is null
+            ? this
+            : this with
+            {
+                Reason = Hash256.Of("verdict-terms", new WireWriter().U8((byte)measure).Hash(freeze ?? default).Hash(Reason).Written),
+            };
+
+    /// <summary>The name by which a later verdict refers to it.</summary>
+    public Hash256 Hash() => Hash256.Sha256(ToBytes());
 
     /// <summary>The bytes that are signed.</summary>
     public byte[] ToBytes() => Tagged.Statement("verdict", new WireWriter().Hash(Sheet).Flag(Clears).Time(Time).Hash(Reason).Written);

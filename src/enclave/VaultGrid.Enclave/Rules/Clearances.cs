@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using VaultGrid.Model.Effects;
 
 namespace VaultGrid.Enclave;
@@ -44,8 +45,8 @@ internal sealed class Clearances(EnclaveClock clock, CertificateGate certificate
                 return refusal.Code.IsRetriable()
                     ? refusal
                     : new Refusal(RefusalCode.ScreeningWaits, $"a verdict does not count: {refusal.Detail}");
-            if (cleared.IsFresh || before.Contains(cleared.Screener))
-                asker = asker with { ClearedBy = asker.ClearedBy.Add(cleared.Screener) };
+            var counted = cleared.Screeners.Where(screener => cleared.IsFresh || before.Contains(screener));
+            asker = asker with { ClearedBy = asker.ClearedBy.AddRange(counted) };
         }
 
         return asker;
@@ -60,14 +61,19 @@ internal sealed class Clearances(EnclaveClock clock, CertificateGate certificate
 
     private static bool HasScreeners(VaultKey key) => key.Policies.Current.Rules is { Screeners.IsEmpty: false };
 
-    private Outcome<(string Screener, bool IsFresh)> Verify(Approval clearance, Hash256 sheet, VaultKey key, VaultState state)
+    private Outcome<(ImmutableArray<string> Screeners, bool IsFresh)> Verify(
+        Approval clearance,
+        Hash256 sheet,
+        VaultKey key,
+        VaultState state
+    )
     {
         if (!VerdictStatement.FromApproval(clearance, sheet).Is(out var verdict, out var refusal))
             return refusal;
         return certificates
             .Cache.Parse(clearance.Certificate.Span)
             .Then(certificate => certificates.Now(certificate, CertificateRole.Client, state.Authorities!))
-            .Then(client => VerdictCheck.OfScreener(key.Policies.Current, client, verdict.Statement, verdict.Signature.Span))
-            .Then<(string, bool)>(screener => (screener, verdict.Statement.IsFresh(clock.Now)));
+            .Then(client => VerdictCheck.SpeaksFor(key.Policies.Current, client, verdict.Statement, verdict.Signature.Span))
+            .Then<(ImmutableArray<string>, bool)>(screeners => (screeners, verdict.Statement.IsFresh(clock.Now)));
     }
 }

@@ -14,6 +14,10 @@ public interface IScreeningBridgeGrain : IGrainWithStringKey
         CancellationToken cancellationToken
     );
 
+    /// <summary>A key's case in any state, by its sheet's hash, a deposit's id, or <c>ACCOUNT/PAYMENT</c>: one item, or none.</summary>
+    [Alias("find")]
+    Task<Answer<WalletPage<ScreeningCase>>> FindAsync(Hash256 key, string name, CancellationToken cancellationToken);
+
     /// <summary>Verifies a verdict on a sheet, has enclaves note it, and stores it. A case that is decided stays as it is.</summary>
     [Alias("answer")]
     Task<Answer<ScreeningCase>> AnswerAsync(Hash256 key, Hash256 sheet, GivenVerdict verdict, CancellationToken cancellationToken);

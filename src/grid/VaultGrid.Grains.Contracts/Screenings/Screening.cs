@@ -15,9 +15,16 @@ public sealed record Screening(
     [Id(3)]
     public ScreeningState State { get; init; }
 
-    /// <summary>The verdicts since it was asked, oldest first.</summary>
+    /// <summary>The verdicts since it was asked or from its last freeze on, oldest first.</summary>
     [Id(4)]
     public ImmutableArray<GivenVerdict> Verdicts { get; init; } = [];
+
+    /// <summary>The verdicts before those, which count no more, oldest first; null for none.</summary>
+    [Id(5)]
+    public ImmutableArray<GivenVerdict>? Earlier { get; init; }
+
+    /// <summary>The hash of a deposit's last freeze, which each later verdict must name.</summary>
+    public Hash256? LastFreeze() => Verdicts is [{ Measure: DepositMeasure.Freeze } freeze, ..] ? freeze.StatementOn(Id).Hash() : null;
 
     /// <summary>True while nothing may leave.</summary>
     public bool Holds() => State is ScreeningState.Waiting or ScreeningState.Refused or ScreeningState.Blocked or ScreeningState.Frozen;
@@ -43,8 +50,20 @@ public sealed record GivenVerdict(
     [property: Id(5)] ReadOnlyMemory<byte> Signature
 )
 {
+    /// <summary>What a reviewer orders by it. Such a verdict doesn't clear.</summary>
+    [Id(6)]
+    public DepositMeasure Measure { get; init; }
+
+    /// <summary>The <see cref="Screening.LastFreeze"/> that its signer knew.</summary>
+    [Id(7)]
+    public Hash256? Freeze { get; init; }
+
+    /// <summary>True where a reviewer gave it. The silo takes that from the policy.</summary>
+    [Id(8)]
+    public bool IsReview { get; init; }
+
     /// <summary>What it signs, if it is about this sheet.</summary>
-    public VerdictStatement StatementOn(Hash256 sheet) => VerdictStatement.For(sheet, Clears, Time, Reason);
+    public VerdictStatement StatementOn(Hash256 sheet) => VerdictStatement.For(sheet, Clears, Time, Reason).Qualified(Measure, Freeze);
 }
 
 /// <summary>Where a screening stands.</summary>

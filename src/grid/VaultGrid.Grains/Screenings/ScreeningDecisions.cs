@@ -3,6 +3,12 @@ namespace VaultGrid.Grains.Screenings;
 /// <summary>How a screening moves. Pure.</summary>
 internal static class ScreeningDecisions
 {
+    // A caller can have a case opened again without end. The audit log has every verdict.
+    private const int MaxEarlier = 32;
+
+    // A caller who repeats a call must neither put it before a person again, nor get the screener's clearance instead.
+    private static readonly TimeSpan ReviewersRefusalStanding = TimeSpan.FromDays(1);
+
     // Clocks differ, and a signature takes a moment: nothing takes a nonce on a clearance that is about to be old.
     private static readonly TimeSpan Freshness = VerdictStatement.Life - 2 * VerdictStatement.Skew;
 
@@ -15,19 +21,29 @@ internal static class ScreeningDecisions
 
     /// <summary>True where it was decided, and too long before somebody asked.</summary>
     public static bool IsFromBefore(this Screening screening, DateTimeOffset asked) =>
-        screening.State != ScreeningState.Waiting && screening.Verdicts[^1].Time < asked - Standing;
+        screening.State != ScreeningState.Waiting && screening.Verdicts[^1].Time < asked - StandingOf(screening.Verdicts[^1]);
 
     /// <summary>True where this signer's verdict is still wanted. Only administrators take a refusal back, and only a deposit's.</summary>
     public static bool Awaits(this Screening screening, GivenVerdict verdict) =>
-        IsOfAdmin(verdict)
-            ? screening.Holds()
-            : screening.State == ScreeningState.Waiting && screening.Verdicts.All(other => other.By != verdict.By);
+        verdict switch
+        {
+            _ when verdict.Freeze != screening.LastFreeze() => false,
+            _ when IsOfAdmin(verdict) => screening.Holds(),
+            { Measure: DepositMeasure.Block } => screening.State is ScreeningState.Waiting or ScreeningState.Refused,
+            { Measure: DepositMeasure.Freeze } => screening.State is ScreeningState.Cleared or ScreeningState.Released,
+            { IsReview: true, Clears: true } => screening.State is ScreeningState.Waiting or ScreeningState.Frozen,
+            _ => screening.State == ScreeningState.Waiting && screening.Verdicts.All(other => other.By != verdict.By),
+        };
+
+    /// <summary>A screening that begins anew, with the verdicts of the one before as its history.</summary>
+    public static Screening After(this Screening screening, Screening? before) =>
+        before is null ? screening : screening with { Earlier = [.. (before.Earlier ?? []).Concat(before.Verdicts).TakeLast(MaxEarlier)] };
 
     /// <summary>A payment's screening with one more verdict.</summary>
     public static Screening With(this Screening screening, GivenVerdict verdict)
     {
         var verdicts = screening.Verdicts.Add(verdict);
-        var isWhole = screening.Screeners.All(name => verdicts.Any(one => one.By == $"client/{name}"));
+        var isWhole = verdict.IsReview || screening.Screeners.All(name => verdicts.Any(one => one.By == $"client/{name}"));
         return screening with
         {
             Verdicts = verdicts,
@@ -41,7 +57,14 @@ internal static class ScreeningDecisions
     /// <summary>A deposit's screening with one more verdict.</summary>
     public static Screening With(this Screening screening, GivenVerdict verdict, KeyPolicy policy)
     {
-        var next = screening with { Verdicts = screening.Verdicts.RemoveAll(other => other.By == verdict.By).Add(verdict) };
+        if (verdict.Measure == DepositMeasure.Freeze)
+            return screening.After(screening) with { State = ScreeningState.Frozen, Verdicts = [verdict] };
+        var next = screening with
+        {
+            Verdicts = screening.Verdicts.RemoveAll(other => IsOfAdmin(other) && other.By == verdict.By).Add(verdict),
+        };
+        if (verdict.Measure == DepositMeasure.Block)
+            return next with { State = ScreeningState.Blocked };
         if (!IsOfAdmin(verdict))
             return next with { State = verdict.Clears ? ScreeningState.Cleared : ScreeningState.Refused };
         return next.Clears(policy) ? next with { State = ScreeningState.Released } : next;
@@ -56,6 +79,9 @@ internal static class ScreeningDecisions
         screening.State == ScreeningState.Waiting ? ScreeningRefusals.Waits(screening.Screeners)
         : screening.Refuser() is { } refuser ? new Refusal(RefusalCode.ScreeningRefused, $"refused by {refuser.By}: {refuser.Reason}")
         : null;
+
+    private static TimeSpan StandingOf(GivenVerdict verdict) =>
+        verdict is { IsReview: true, Clears: false } ? ReviewersRefusalStanding : Standing;
 
     private static bool IsOfAdmin(GivenVerdict verdict) => verdict.By.StartsWith("admin/", StringComparison.Ordinal);
 }

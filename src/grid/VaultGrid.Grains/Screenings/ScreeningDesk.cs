@@ -70,7 +70,7 @@ internal sealed class ScreeningDesk(IScreeningStore store, TimeProvider time)
             return stored;
         return (asked.Payment is null && stored.Payment is not null ? stored : asked) with
         {
-            Screening = isAnswered ? stored.Screening : asked.Screening,
+            Screening = isAnswered ? stored.Screening : asked.Screening.After(stored.Screening),
             Expires = asked.Expires > stored.Expires ? asked.Expires : stored.Expires,
         };
     }

@@ -30,7 +30,11 @@ internal sealed partial class AccountDesk
         if (await _ledger.FindAsync(id) is { Nonce: not null } waiting && waiting.NeedsRequest())
             _ = await _looking.LookForAsync([waiting], cancellationToken);
         if (await _ledger.FindAsync(id) is { } payment)
-            await GoOnAsync(await ScreenAsync(payment, cancellationToken), isNews: true, cancellationToken);
+        {
+            payment = await ScreenAsync(payment, cancellationToken);
+            await GoOnAsync(await PlaceReviewedAsync(payment, cancellationToken), isNews: true, cancellationToken);
+        }
+
         await _batches.AdvanceAsync(cancellationToken);
     }
 

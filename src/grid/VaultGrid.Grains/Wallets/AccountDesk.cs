@@ -134,9 +134,8 @@ internal sealed partial class AccountDesk
         if (!await _writer.RepeatsAsync(order, payment, cancellationToken))
             return Taken(payment);
         payment = await ScreenAsync(payment, cancellationToken);
-        return (await PlaceClearedAsync(payment, order, cancellationToken)).Is(out var placed, out var unplaced)
-            ? await GoOnAsync(placed, isNews: false, cancellationToken)
-            : unplaced;
+        var ready = order.CallerSigns ? await PlaceClearedAsync(payment, order.FillGaps, cancellationToken) : payment;
+        return ready.Is(out var placed, out var unplaced) ? await GoOnAsync(placed, isNews: false, cancellationToken) : unplaced;
     }
 
     public async Task<Outcome<Payment>> SubmitAsync(SubmitSignature command, CancellationToken cancellationToken)

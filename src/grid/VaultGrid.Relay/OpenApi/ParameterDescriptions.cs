@@ -40,6 +40,7 @@ internal static class ParameterDescriptions
             "below" => ("Only Domains of Trusts below this number; it needs `chain`.", Number(1)),
             "cached" => ("`true` takes the last regular look, and asks no node.", new OpenApiSchema { Type = JsonSchemaType.Boolean }),
             "caller" => ("Only requests that this caller filed.", Text("vaultgrid://client/payouts")),
+            "case" => ("Only this one, in whatever state: its id, a deposit's id, or `ACCOUNT/PAYMENT`.", Text("treasury/WD-1001")),
             "ceremony" => ("The hash of a ceremony's plan.", TextForms.SchemaOf<Hash256>()),
             "chain" => ("A lineage of Trusts.", TextForms.SchemaOf<TrustId>()),
             "cluster" => ("A cluster's number.", TextForms.SchemaOf<ClusterId>()),

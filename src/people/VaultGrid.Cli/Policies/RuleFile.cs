@@ -6,7 +6,7 @@ namespace VaultGrid.Cli.Policies;
 
 /// <summary>
 /// Rules as people write them: one a line, in any order, with what they name (<c>token</c>, <c>price</c>, <c>list</c>, <c>group</c>,
-/// <c>descriptor</c>), who screens deposits, and comments behind <c>#</c>. A policy has the same in its one spelling.
+/// <c>descriptor</c>), who screens and reviews, and comments behind <c>#</c>. A policy has the same in its one spelling.
 /// </summary>
 internal static class RuleFile
 {
@@ -15,6 +15,7 @@ internal static class RuleFile
         List = "list",
         Group = "group",
         Descriptor = "descriptor",
+        Cases = "cases",
         Deposits = "deposits";
 
     /// <summary>Reads a file; whatever is wrong is told with its line.</summary>
@@ -30,6 +31,7 @@ internal static class RuleFile
             new List<ApproverGroup>()
         );
         var (descriptors, prices) = (new List<Hash256>(), new List<PolicyPrice>());
+        var reviewers = new List<string>();
         string? screener = null;
         foreach (var (where, words) in CommentedLines.Of(text, path, RefusalCode.PolicyMalformed))
         {
@@ -53,6 +55,11 @@ internal static class RuleFile
                             : throw Wrong(where, "a group has its name and the numbers of its administrators: group desk 1 2 3")
                     );
                     break;
+                case Cases:
+                    if (rest.Split([' ', ','], StringSplitOptions.RemoveEmptyEntries) is not ["reviewed", "by", .. [_, ..] names])
+                        throw Wrong(where, "reviewers are named like this: cases reviewed by carol, dave");
+                    reviewers.AddRange(names);
+                    break;
                 case Descriptor:
                     descriptors.Add(
                         Hash256.TryParse(rest, out var descriptor)
@@ -75,6 +82,7 @@ internal static class RuleFile
         return PolicyRules
             .CreateWithPrices(rules, tokens, addresses, groups, descriptors, prices)
             .Then(all => all.WithDepositScreener(screener))
+            .Then(all => all.WithReviewers(reviewers))
             .OrEnd(path);
     }
 
@@ -94,6 +102,8 @@ internal static class RuleFile
             text.Append($"{Descriptor} {descriptor}\n");
         if (rules.DepositScreener is { } screener)
             text.Append($"{Deposits} screened by {screener}\n");
+        if (!rules.Reviewers.IsEmpty)
+            text.Append($"{Cases} reviewed by {string.Join(", ", rules.Reviewers)}\n");
         foreach (var rule in rules.Rules)
             text.Append($"{rule}\n");
         return text.ToString();

@@ -42,6 +42,7 @@ internal sealed class ClearedInquiries
         }
     }
 
-    private static (string? Account, string? Payment, Hash256 Effects) DoesOf(ScreeningItem item) =>
+    /// <summary>What an inquiry and its payment have in common.</summary>
+    public static (string? Account, string? Payment, Hash256 Effects) DoesOf(ScreeningItem item) =>
         (item.Status.Account, item.Status.Payment, (item.Sheet with { Kind = SheetKind.Inquiry, Uses = [] }).Hash());
 }

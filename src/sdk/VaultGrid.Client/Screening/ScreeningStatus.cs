@@ -42,8 +42,26 @@ public sealed record ScreeningStatus
     /// <summary>Since when its screeners are asked.</summary>
     public required DateTimeOffset Asked { get; init; }
 
-    /// <summary>The verdicts since then, oldest first.</summary>
+    /// <summary>The verdicts since then or from its last freeze on, oldest first.</summary>
     public required IReadOnlyList<ScreeningVerdict> Verdicts { get; init; }
+
+    /// <summary>Up to 32 verdicts before those, which count no more, oldest first.</summary>
+    public IReadOnlyList<ScreeningVerdict>? Earlier { get; init; }
+
+    /// <summary>The deposit's last freeze. A verdict counts only if it names this.</summary>
+    public Hash256? Freeze { get; init; }
+
+    /// <summary>Why it waits, in plain words.</summary>
+    public string? Why { get; init; }
+
+    /// <summary>When it stops waiting, and ends unsigned; a deposit never does.</summary>
+    public DateTimeOffset? Expires { get; init; }
+
+    /// <summary>What people know it by, and <see cref="ScreeningQuery.Case"/> finds.</summary>
+    public string Name() => Deposit?.Id ?? (Payment is null ? Id.ToString() : $"{Account}/{Payment}");
+
+    /// <summary>All its verdicts, oldest first.</summary>
+    public IEnumerable<ScreeningVerdict> History() => (Earlier ?? []).Concat(Verdicts);
 }
 
 /// <summary>Where the screening of a payment or deposit stands.</summary>
@@ -75,6 +93,9 @@ public static class ScreeningStates
 
     /// <summary>The deposit is held again after it was cleared or released.</summary>
     public const string Frozen = "frozen";
+
+    /// <summary>All of them.</summary>
+    public static IReadOnlyList<string> All { get; } = [Waiting, Cleared, Refused, Released, Returned, Blocked, Frozen];
 }
 
 /// <summary>Which screenings are wanted.</summary>
@@ -82,4 +103,7 @@ public sealed record ScreeningQuery : PageQuery
 {
     /// <summary>Those in this one of <see cref="ScreeningStates"/>; left out, those that wait.</summary>
     public string? State { get; init; }
+
+    /// <summary>Only this one, in whatever state: its id, a deposit's id, or <c>ACCOUNT/PAYMENT</c>.</summary>
+    public string? Case { get; init; }
 }

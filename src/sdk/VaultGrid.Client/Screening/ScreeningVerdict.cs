@@ -1,6 +1,6 @@
 namespace VaultGrid.Client;
 
-/// <summary>A screener's signed verdict on a sheet, or an administrator's release of a deposit.</summary>
+/// <summary>A screener's or reviewer's signed verdict on a sheet, or an administrator's release of a deposit.</summary>
 public sealed record ScreeningVerdict
 {
     /// <summary>The hash of the sheet.</summary>
@@ -12,7 +12,7 @@ public sealed record ScreeningVerdict
     /// <summary>When it was given, in whole seconds.</summary>
     public required DateTimeOffset Time { get; init; }
 
-    /// <summary>Why: one line of at most 200 visible characters. A clearance may leave it empty.</summary>
+    /// <summary>Why: one line of at most 200 visible characters. A screener's clearance may leave it empty.</summary>
     public required string Reason { get; init; }
 
     /// <summary>The signer's certificate, DER.</summary>
@@ -23,6 +23,25 @@ public sealed record ScreeningVerdict
 
     /// <summary>In answers: who gave it, as in <c>client/screen</c>.</summary>
     public string? By { get; init; }
+
+    /// <summary>What a reviewer orders for a deposit: <c>block</c> or <c>freeze</c>. Such a verdict doesn't clear.</summary>
+    public string? Measure { get; init; }
+
+    /// <summary>The <see cref="ScreeningStatus.Freeze"/> of the case as its signer read it.</summary>
+    public Hash256? Freeze { get; init; }
+
+    /// <summary>What it signs, if it is about this sheet.</summary>
+    public VerdictStatement StatementOn(Hash256 sheet) =>
+        VerdictStatement.For(sheet, Clears, Time, Reason).Qualified(MeasureNames.Parse(Measure) ?? DepositMeasure.None, Freeze);
+
+    /// <summary>What its signer did: <c>cleared</c>, <c>refused</c>, <c>blocked</c> or <c>froze</c>.</summary>
+    public string Deed() =>
+        MeasureNames.Parse(Measure) switch
+        {
+            DepositMeasure.Block => "blocked",
+            DepositMeasure.Freeze => "froze",
+            _ => Clears ? "cleared" : "refused",
+        };
 
     /// <summary>A verdict of a statement that was signed elsewhere.</summary>
     public static ScreeningVerdict Of(

@@ -35,7 +35,7 @@ internal static class SweepClearance
         var hash = ScreeningSheet.HashOf(status.Sheet.Span);
         var verdicts = status
             .Verdicts.Where(one => one.Time >= DateTimeOffset.UnixEpoch)
-            .Select(one => (VerdictStatement.For(hash, one.Clears, one.Time, one.Reason), one.Certificate, one.Signature));
+            .Select(one => (one.StatementOn(hash), one.Certificate, one.Signature));
         return
             ScreeningSheet.Parse(status.Sheet.Span).Is(out var sheet, out _)
             && sheet is { Kind: SheetKind.Deposit, Paths: [_], Uses: [_, _], Lines: [_] }

@@ -27,12 +27,7 @@ public static class PolicySummary
             )
         );
         lines.Add(new SummaryLine("at paths", policy.Paths.IsEmpty ? "none" : string.Join(", ", policy.Paths)));
-        lines.AddRange(
-            policy.Permissions.Select(permission => new SummaryLine(
-                policy.OnlyScreens(permission) ? "screener" : "without approvals",
-                permission.ToString()
-            ))
-        );
+        lines.AddRange(policy.Permissions.Select(permission => new SummaryLine(RoleOf(permission), permission.ToString())));
         lines.AddRange(
             policy.Lifts.Since(FreezeLifts.None).Select(mark => new SummaryLine("lifts", $"freeze {mark.Round + 1} of {mark.Subject}"))
         );
@@ -51,6 +46,8 @@ public static class PolicySummary
 
             if (rules.DepositScreener is { } screener)
                 lines.Add(new SummaryLine("deposits", $"held until {screener} has cleared them"));
+            if (!rules.Reviewers.IsEmpty)
+                lines.Add(new SummaryLine("cases", $"{string.Join(" or ", rules.Reviewers)} may decide in any screener's place"));
             lines.AddRange(rules.Tokens.Select(token => new SummaryLine("token", token.ToString())));
             lines.AddRange(rules.Prices.Select(price => new SummaryLine("price", price.ToString())));
             lines.AddRange(
@@ -87,6 +84,13 @@ public static class PolicySummary
         if (policy.Algorithms.Any(SigningAlgorithms.SignsDigest))
             lines.Add(new SummaryLine("warning", "raw digests are allowed: nobody can see what such a signature does"));
         return lines;
+
+        string RoleOf(KeyGrant permission)
+        {
+            if (!policy.OnlyScreens(permission))
+                return "without approvals";
+            return policy.Reviews(permission) ? "reviewer" : "screener";
+        }
 
         string Described(PolicyAdmin admin) => policy.Named(admin.Identity).Name is { } name ? $"{admin} {name}" : admin.ToString();
     }

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Runtime.CompilerServices;
 using VaultGrid.Model.Json;
+using static VaultGrid.Client.CsvCells;
 
 namespace VaultGrid.Client;
 
@@ -106,15 +107,4 @@ public static class PaymentStatement
     // Only digits follow a minus, which a spreadsheet would else take for a formula.
     private static string? Sum(bool reverses, string amount) =>
         reverses && amount != "0" && amount.All(c => char.IsAsciiDigit(c) || c == '.') ? $"-{amount}" : Word(amount);
-
-    // Amounts, addresses and hashes stand as they are, unless a grid answers something else in their place.
-    private static string? Word(string? word) =>
-        word is null || word.All(c => char.IsAsciiLetterOrDigit(c) || c == '.') ? word : Text(word);
-
-    // Spreadsheets make formulas, numbers and dates of what doesn't begin with a letter, quoted or not; some also begin a new cell at a
-    // semicolon.
-    private static string? Text(string? text) =>
-        text is null ? null : $"\"{string.Join(';', text.Split(';').Select(Marked)).Replace("\"", "\"\"", StringComparison.Ordinal)}\"";
-
-    private static string Marked(string text) => text.TrimStart(' ') is [var first, ..] && !char.IsLetter(first) ? "'" + text : text;
 }

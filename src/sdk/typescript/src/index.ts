@@ -7,6 +7,7 @@ export { EventVerifier, type EventVerifierOptions } from './events/verifier/veri
 export { verifyWebhook, type WebhookHeaders } from './events/webhooks.js';
 export { connect, type VaultGrid, type VaultGridOptions } from './grid.js';
 export type { Key } from './keys/key.js';
+export type { ReviewDecision, Reviewer } from './screening/reviewer.js';
 export type { Judge, Screener, ScreenerOptions, ScreeningAnswer } from './screening/screener.js';
 export type { Sheet, SheetLine } from './screening/sheet.js';
 export type { Payer } from './wallet/payer.js';

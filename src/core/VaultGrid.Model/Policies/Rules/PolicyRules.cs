@@ -80,8 +80,11 @@ public sealed class PolicyRules
     /// <summary>The clients who screen payments or deposits, by name, in ordinal order.</summary>
     public ImmutableArray<string> Screeners { get; }
 
-    /// <summary>All clients that the rules name, as callers or screeners. The policy has to permit each.</summary>
-    public IEnumerable<string> Clients => Rules.SelectMany(rule => rule.Callers).Union(Screeners);
+    /// <summary>The people who decide cases in any screener's place, by their names as clients, in ordinal order.</summary>
+    public ImmutableArray<string> Reviewers { get; private set; } = [];
+
+    /// <summary>All clients that the rules name, as callers, screeners or reviewers. The policy has to permit each.</summary>
+    public IEnumerable<string> Clients => Rules.SelectMany(rule => rule.Callers).Union(Screeners).Union(Reviewers);
 
     /// <summary>The policy's tokens and the well-known ones, for readings.</summary>
     public TokenBook Book { get; }
@@ -161,11 +164,21 @@ public sealed class PolicyRules
     public Outcome<PolicyRules> WithDepositScreener(string? name) =>
         name is not null && CertificateIdentity.Client(name).Refusal is not null
             ? new Refusal(RefusalCode.PolicyMalformed, "a screener is named as in its certificate: screen for vaultgrid://client/screen")
-            : new PolicyRules(Rules, Tokens, Addresses, Groups, Descriptors, Prices, name, Lookups);
+            : new PolicyRules(Rules, Tokens, Addresses, Groups, Descriptors, Prices, name, Lookups).WithReviewers(Reviewers);
+
+    /// <summary>The same rules with these <see cref="Reviewers"/>; <c>policy.malformed</c> where nothing is screened.</summary>
+    public Outcome<PolicyRules> WithReviewers(IEnumerable<string> names)
+    {
+        var copy = (PolicyRules)MemberwiseClone();
+        copy.Reviewers = Ordered(names.Distinct());
+        return ReviewerList.Fault(copy.Reviewers, Screeners) is { } fault ? new Refusal(RefusalCode.PolicyMalformed, fault) : copy;
+    }
 
     /// <summary>The same rules with other lists and prices.</summary>
     public Outcome<PolicyRules> With(IEnumerable<NamedAddress> addresses, IEnumerable<PolicyPrice> prices) =>
-        CreateWithPrices(Rules, Tokens, addresses, Groups, Descriptors, prices).Then(all => all.WithDepositScreener(DepositScreener));
+        CreateWithPrices(Rules, Tokens, addresses, Groups, Descriptors, prices)
+            .Then(all => all.WithDepositScreener(DepositScreener))
+            .Then(all => all.WithReviewers(Reviewers));
 
     /// <summary>How many decimals an amount in a rule has: those of a token, or of the money. Null for any other symbol.</summary>
     public int? DecimalsOf(string symbol) => Lookups.DecimalsOf(symbol);
@@ -192,10 +205,13 @@ public sealed class PolicyRules
         var isNewest = reader.Version >= KeyPolicy.VersionWithScreening;
         var prices = isNewest ? reader.All<PolicyPrice>("prices", PolicyPrice.TryParse, NameLimit) : [];
         var screener = isNewest && reader.Has("depositScreener") ? reader.Text("depositScreener") : null;
+        var reviewers = ReviewerList.Take(reader);
         if (reader.Failed)
             return null;
         var read = CreateWithPrices(rules, tokens, addresses, groups, descriptors, prices);
-        if (!(screener is null ? read : read.Then(all => all.WithDepositScreener(screener))).Is(out var made, out var refused))
+        if (screener is not null)
+            read = read.Then(all => all.WithDepositScreener(screener));
+        if (!read.Then(all => all.WithReviewers(reviewers)).Is(out var made, out var refused))
         {
             reader.Fail(refused.Detail);
             return null;
@@ -234,7 +250,7 @@ public sealed class PolicyRules
             return $"the rules name the screener '{absent}', whom the permissions don't list: give its certificate too (--permit)";
         return Rules.FirstOrDefault(rule => rule.Screener is { } name && rule.Callers.Any(caller => keys[caller] == keys[name])) is { } own
             ? $"the screener '{own.Screener}' has the same key as a caller whom it screens: give it a key of its own"
-            : null;
+            : ReviewerList.Misfit(this, keys);
     }
 
     /// <summary>Judges what a signature lets happen, whoever asks for it. Time grows with rules times effects.</summary>

@@ -13,6 +13,9 @@ internal sealed class RequestScreening(IGrainFactory grains, ScreeningDesk scree
     // A request goes on by itself, or is executed again. A caller has only its call.
     private static readonly TimeSpan MaxCallerWait = TimeSpan.FromSeconds(10);
 
+    // A call is over long before a person looks. Its case stays, and the verdict answers the call's repetition.
+    private static readonly TimeSpan ReviewTime = TimeSpan.FromDays(1);
+
     /// <summary>Calls <paramref name="signWith"/> with the clearances at hand, and again once those that were lacking have come.</summary>
     public async Task<Attempt> SignAsync(
         StoredRequest stored,
@@ -109,7 +112,7 @@ internal sealed class RequestScreening(IGrainFactory grains, ScreeningDesk scree
             Effects = [.. reading.Effects.Select(effect => effect.Text)],
             Purpose = sign.Purpose is "" ? null : sign.Purpose,
             Request = stored.Id,
-            Expires = sign.Expires,
+            Expires = !rules.Reviewers.IsEmpty && CallDocument.Is(report.Request.Span) ? sign.Expires + ReviewTime : sign.Expires,
         };
     }
 }

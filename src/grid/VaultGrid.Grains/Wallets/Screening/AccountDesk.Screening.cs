@@ -44,10 +44,20 @@ internal sealed partial class AccountDesk
         _hasVerdicts = false;
     }
 
-    // Only while its caller is here to sign: later payments wait for it from now on.
-    private async Task<Outcome<Payment>> PlaceClearedAsync(Payment payment, OrderPayment order, CancellationToken cancellationToken)
+    // A verdict names the nonce, and a reviewer won't be here when the caller comes back. So the payment takes its nonce now.
+    private async Task<Payment> PlaceReviewedAsync(Payment payment, CancellationToken cancellationToken)
     {
-        if (!order.CallerSigns || !payment.IsInquiry() || !(await _writer.TermsAsync(cancellationToken)).Is(out var terms, out _))
+        if (payment.Screening is not { State: ScreeningState.Cleared, Verdicts: [.., { IsReview: true }] })
+            return payment;
+        return (await PlaceClearedAsync(payment, fillsGaps: false, cancellationToken)).Is(out var placed, out _)
+            ? placed
+            : await _ledger.GetAsync(payment.Id);
+    }
+
+    // Only while its caller or a reviewer is here to sign: later payments wait for it from now on.
+    private async Task<Outcome<Payment>> PlaceClearedAsync(Payment payment, bool fillsGaps, CancellationToken cancellationToken)
+    {
+        if (!payment.IsInquiry() || !(await _writer.TermsAsync(cancellationToken)).Is(out var terms, out _))
             return payment;
 
         // A new policy may name another screener, or none.
@@ -70,7 +80,7 @@ internal sealed partial class AccountDesk
             return payment;
 
         await _ledger.Siblings.RefreshAsync();
-        if (!(await _writer.PreparePlaceAsync(payment, order, terms, cancellationToken)).Is(out var place, out var refusal))
+        if (!(await _writer.PreparePlaceAsync(payment, fillsGaps, terms, cancellationToken)).Is(out var place, out var refusal))
             return refusal;
         if (await _strangerGate.HoldAsync(payment) is { } held)
             return held;

@@ -1,3 +1,4 @@
+using VaultGrid.Grains.Screenings;
 using VaultGrid.Model.Effects;
 
 namespace VaultGrid.Grains.Wallets;
@@ -9,7 +10,7 @@ internal static class DepositCases
     public static Movement Held(this Movement deposit, WalletKey key, DateTimeOffset now) =>
         deposit with
         {
-            Screening = new Screening(SheetOf(deposit, key.Key).Hash(), [key.Policy.Rules!.DepositScreener!], now),
+            Screening = new Screening(SheetOf(deposit, key.Key).Hash(), [key.Policy.Rules!.DepositScreener!], now).After(deposit.Screening),
         };
 
     /// <summary>The case of a deposit that has a screening.</summary>

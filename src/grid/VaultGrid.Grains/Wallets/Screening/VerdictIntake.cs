@@ -19,6 +19,8 @@ internal sealed class VerdictIntake(
     TimeProvider time
 )
 {
+    private static readonly TimeSpan MaxWakeWait = TimeSpan.FromSeconds(10);
+
     public async Task<Outcome<ScreeningCase>> TakeAsync(Hash256 key, Hash256 sheet, GivenVerdict given, CancellationToken cancellationToken)
     {
         var unknown = new Refusal(RefusalCode.ResourceUnknown, $"nothing of this key waits for a verdict on {sheet}");
@@ -26,6 +28,11 @@ internal sealed class VerdictIntake(
             return unknown;
         if (!(await VerifyAsync(found, given, cancellationToken)).Is(out var verdict, out var refusal))
             return refusal;
+        if (verdict.Clears && found.Screening.Holds() && verdict.Freeze != found.Screening.LastFreeze())
+            return new Refusal(
+                RefusalCode.StateConflict,
+                "the verdict doesn't name the case's last freeze: read the case again, and decide anew"
+            );
         if (!found.Screening.Awaits(verdict))
             return found;
 
@@ -53,6 +60,15 @@ internal sealed class VerdictIntake(
             : null;
     }
 
+    private static string DeedOf(GivenVerdict verdict) =>
+        verdict switch
+        {
+            { Measure: DepositMeasure.Block } => "blocked",
+            { Measure: DepositMeasure.Freeze } => "frozen",
+            { Clears: true } => "cleared",
+            _ => "refused",
+        };
+
     private static string Cut(string subject)
     {
         while (Encoding.UTF8.GetByteCount(subject) > AuditEntry.SubjectLimit || char.IsHighSurrogate(subject[^1]))
@@ -79,27 +95,16 @@ internal sealed class VerdictIntake(
         if (!authorities.Certificates.Parse(verdict.Certificate.Span).Is(out var signer, out var refusal))
             return refusal;
 
-        var releases = found.Deposit is not null && verdict.Clears && signer.Role == CertificateRole.Admin;
-        var role = releases ? CertificateRole.Admin : CertificateRole.Client;
-        refusal = ChainVerifier.Verify(signer, role, trusted, now.NotBefore(trusted.HighestSignedTime)).Refusal
-            ?? (releases ? VerdictCheck.OfAdmin(policy, signer, statement, verdict.Signature.Span).Refusal : OfScreener());
-        return refusal is null ? verdict with { By = signer.Identity.Uri["vaultgrid://".Length..] } : refusal;
-
-        // Held deposits outlast a policy, so the one in force says who screens them.
-        Refusal? OfScreener()
-        {
-            if (!VerdictCheck.OfScreener(policy, signer, statement, verdict.Signature.Span).Is(out var name, out var stranger))
-                return stranger;
-            return (found.Deposit is null ? found.Screening.Screeners.Contains(name) : name == policy.Rules!.DepositScreener)
-                ? null
-                : new Refusal(RefusalCode.ApprovalStranger, $"'{name}' is not asked for this verdict");
-        }
+        var role = VerdictAuthority.IsRelease(found, verdict, signer) ? CertificateRole.Admin : CertificateRole.Client;
+        return ChainVerifier
+            .Verify(signer, role, trusted, now.NotBefore(trusted.HighestSignedTime))
+            .Then(_ => VerdictAuthority.Check(found, verdict, signer, policy));
     }
 
     private async Task<Refusal?> NoteAsync(ScreeningCase found, GivenVerdict verdict, CancellationToken cancellationToken)
     {
         var about = (found.Deposit?.Id ?? found.Payment) is { } id ? $"{found.Account} {id}" : $"- {found.Request}";
-        var action = JournalLine.Area + (verdict.Clears ? "cleared" : "refused");
+        var action = JournalLine.Area + DeedOf(verdict);
         var grid = await grains.GetGrain<IGridGrain>(IGridGrain.Key).GetNodesAsync(cancellationToken);
         var nodes = found.Clusters.SelectMany(cluster => grid.Of(cluster)).ToList();
         if (nodes.Count == 0 && grid.Nodes is [var first, ..])
@@ -118,9 +123,16 @@ internal sealed class VerdictIntake(
             cancellationToken
         );
 
-        // The screener doesn't wait for the signature. An account also finds a verdict at its next round.
+        // A screener doesn't wait for the signature. An account also finds a verdict at its next round.
         if (decided is { Account: { } account, Payment: { } payment })
-            grains.GetGrain<IWalletAccountGrain>(account).WakeAsync(payment, CancellationToken.None).Ignore();
+        {
+            var woken = grains.GetGrain<IWalletAccountGrain>(account).WakeAsync(payment, CancellationToken.None);
+            woken.Ignore();
+
+            // A reviewer signs the sheet that follows an inquiry at once, so it must be there. The verdict stands if this fails.
+            if (verdict.IsReview)
+                await Task.WhenAny(woken, Task.Delay(MaxWakeWait, time, cancellationToken));
+        }
         else if (decided?.Request is { } request)
             grains.GetGrain<IWalletBridgeGrain>(IGridGrain.Key).NoticeApprovalAsync(request, CancellationToken.None).Ignore();
         return decided;

@@ -3,6 +3,7 @@ import { stepsOf } from '../chains/bip32.js';
 import { fromHex, hashOf } from '../encoding/bytes.js';
 import { failClosed, malformed, unverified, VaultGridError } from '../errors.js';
 import { type Rest, route } from '../rest.js';
+import { Reviewer } from '../screening/reviewer.js';
 import { Screener } from '../screening/screener.js';
 import type { Identity } from '../tls/identity.js';
 import type { Keys } from '../verification/keys.js';
@@ -36,6 +37,11 @@ export class Key {
         const shared = items.find((one) => one.state === 'in-use' && one.clusters.includes(cluster));
         const { key: hash } = shared ?? (await rest.get<KeyStatus>(route`/clusters/${cluster}/keys/${name}`));
         return new Key(rest, identity, keys, await keys.find({ name, hash, clusters: [cluster] }));
+    }
+
+    /** This key's cases, for a person whom its rules name behind `cases reviewed by`. */
+    reviewer(): Reviewer {
+        return new Reviewer(this.rest, this.identity, this.stated.clusters[0]!, this.stated.hash);
     }
 
     /** A screener for this key, whose rules name this client behind `screened by`. */

@@ -134,7 +134,8 @@ export class Screener {
     }
 }
 
-const doesOf = ({ paths, lines }: Sheet, { account, payment }: ScreeningStatus): string =>
+/** @internal */
+export const doesOf = ({ paths, lines }: Sheet, { account, payment }: ScreeningStatus): string =>
     JSON.stringify([account, payment, paths, lines.map((line) => ({ ...line, amount: `${line.amount}` }))]);
 
 // A provider's words must not keep a refusal from counting.
