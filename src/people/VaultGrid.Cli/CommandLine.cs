@@ -84,6 +84,7 @@ internal static class CommandLine
             ("request", RequestCommands.Group),
             ("rights", RightsCommands.Group),
             ("wallet", WalletCommands.Group),
+            ("case", Cases.CaseCommands.Group),
             ("chain", ChainCheckCommand.Group),
             ("events", () => new Events.EventsCommand()),
             ("webhook", Webhooks.WebhookCommands.Group),

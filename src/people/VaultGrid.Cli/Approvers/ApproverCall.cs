@@ -34,6 +34,8 @@ internal sealed class ApproverCall(Invocation run, HttpContext http, IApproverDo
     public Hash256 Hash(string member) =>
         Hash256.TryParse(Text(member), out var hash) ? hash : throw CommandEndedException.Usage($"'{member}' is not a hash");
 
+    public Hash256? OptionalHash(string member) => OptionalText(member) is null ? null : Hash(member);
+
     public byte[] Bytes(string member) =>
         Hex.TryDecode(Text(member), out var bytes) ? bytes : throw CommandEndedException.Usage($"'{member}' is not hex");
 

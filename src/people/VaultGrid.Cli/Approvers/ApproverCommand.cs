@@ -1,5 +1,6 @@
 using VaultGrid.Ceremony.Approvals;
 using VaultGrid.Cli.Approvals;
+using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Cli.Approvers;
 
@@ -10,6 +11,7 @@ internal sealed class ApproverCommand : LeafCommand
     private const ushort DefaultHours = 12;
 
     private readonly AdminKeyOptions _admin = new();
+    private readonly Option<bool> _reviewer = Inputs.Flag("--reviewer", "Decide screening cases, with your client certificate");
     private readonly Option<ushort?> _port = Inputs.Optional<ushort?>(
         "--port N",
         $"Its port; 0 takes a free one [default: {DefaultPort} on 127.0.0.1, or that of --origin]"
@@ -36,6 +38,16 @@ internal sealed class ApproverCommand : LeafCommand
                 "get pins.json from the operator, and give it by --pins, or once by 'vaultgrid grid use'"
             );
 
+        if (run.Get(_reviewer))
+        {
+            if (_phones.AreGiven(run) || run.IsGiven(_admin.Certificate) || run.IsGiven(_admin.Key))
+                throw CommandEndedException.Usage(
+                    "--reviewer takes neither an administrator's key nor --origin",
+                    "give --client-cert and --client-key"
+                );
+            return await ServeAsync(run, run.Identity.Certificate, statement => run.Identity.SignStatement(statement));
+        }
+
         if (_phones.AreGiven(run))
             return run.IsGiven(_admin.Key)
                 ? throw CommandEndedException.Usage(
@@ -48,8 +60,13 @@ internal sealed class ApproverCommand : LeafCommand
         run.CallsAsAdmin = !run.IsGiven(CommonOptions.ClientCertificate);
         using var sitting = new Sitting(run, _admin);
         _ = Approver.CheckSigner(sitting.Signer, sitting.Key).OrEnd();
-        var door = new LoopbackDoor(run, run.Get(_port) ?? DefaultPort, sitting.Signer, sitting.Key);
-        return await ApproverHost.RunAsync(
+        return await ServeAsync(run, sitting.Signer, statement => sitting.Key.SignStatement(statement));
+    }
+
+    private Task<Report> ServeAsync(Invocation run, RoleCertificate person, Func<byte[], byte[]> sign)
+    {
+        var door = new LoopbackDoor(run, run.Get(_port) ?? DefaultPort, person, sign);
+        return ApproverHost.RunAsync(
             run,
             door,
             run.Get(_hours) ?? DefaultHours,

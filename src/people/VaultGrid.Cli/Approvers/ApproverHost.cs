@@ -74,10 +74,18 @@ internal static class ApproverHost
             });
         var app = builder.Build();
         app.Use((http, next) => GuardAsync(http, next, door.Origin));
-        ConsoleSite.MapForApprover(app);
+        ConsoleSite.MapForApprover(app, door.IsForReviewer);
 
         var routes = new ApproverRoutes(app, run, door);
         routes.Get("/console/api/caller", call => Task.FromResult<JsonNode>(call.Person.Identity.Uri));
+        var cases = new CaseRoutes();
+        cases.Map(routes);
+        if (door.IsForReviewer)
+        {
+            cases.MapDeciding(routes);
+            return app;
+        }
+
         new RequestRoutes().Map(routes);
         new DepositRoutes().Map(routes);
         KeyListing.Map(routes);

@@ -54,10 +54,11 @@ internal sealed class DepositRoutes
     {
         var run = call.Run;
         var reason = call.Reason();
-        var statement = VerdictStatement.For(_shown.Of(call), clears: true, call.Now, reason);
+        var freeze = call.OptionalHash("freeze");
+        var statement = VerdictStatement.For(_shown.Of(call), clears: true, call.Now, reason).Qualified(DepositMeasure.None, freeze);
         var key = await AdministeredKeys.OfRouteAsync(call);
 
-        var verdict = ScreeningVerdict.Of(statement, reason, call.Person.Der, call.Sign(statement.ToBytes()));
+        var verdict = ScreeningVerdict.Of(statement, reason, call.Person.Der, call.Sign(statement.ToBytes())) with { Freeze = freeze };
         run.Screen.Progress($"{call.Person.Identity} released the deposit with the sheet {statement.Sheet}");
         return ScreeningCommands.Json(await run.Grid.Wallet.AddVerdictAsync(key.Cluster, key.Key, verdict, run.Cancellation).OrEnd());
     }

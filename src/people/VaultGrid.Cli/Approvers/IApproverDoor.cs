@@ -13,12 +13,15 @@ internal interface IApproverDoor
     /// <summary>What people open.</summary>
     string Address { get; }
 
+    /// <summary>True where it admits a reviewer, who gets the pages of cases and no others.</summary>
+    bool IsForReviewer => false;
+
     void Listen(KestrelServerOptions kestrel);
 
     /// <summary>Adds the door's own routes.</summary>
     void Map(ApproverRoutes routes);
 
-    /// <summary>The administrator who calls.</summary>
+    /// <summary>The person who calls.</summary>
     Task<RoleCertificate> AdmitAsync(HttpContext http);
 
     /// <summary>Refuses a request that the grid shows to this program, but that is not for this person to read.</summary>

@@ -2,14 +2,13 @@ using System.Net;
 using System.Security.Cryptography;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
-using VaultGrid.Ceremony.Keys;
 using VaultGrid.Model.Certificates;
 using VaultGrid.WebConsole;
 
 namespace VaultGrid.Cli.Approvers;
 
-/// <summary>One administrator at their own computer: the token of this run admits their browser, and their key signs.</summary>
-internal sealed class LoopbackDoor(Invocation run, int port, RoleCertificate admin, SigningKey key) : IApproverDoor
+/// <summary>One person at their own computer: the token of this run admits their browser, and their key signs.</summary>
+internal sealed class LoopbackDoor(Invocation run, int port, RoleCertificate person, Func<byte[], byte[]> sign) : IApproverDoor
 {
     private readonly string _token = RandomNumberGenerator.GetHexString(64, lowercase: true);
 
@@ -22,13 +21,15 @@ internal sealed class LoopbackDoor(Invocation run, int port, RoleCertificate adm
 
     public string Address => $"{Origin}{ConsoleSite.Root}#token={_token}";
 
+    public bool IsForReviewer => person.Role == CertificateRole.Client;
+
     public void Listen(KestrelServerOptions kestrel) => kestrel.Listen(IPAddress.Loopback, port, listener => _listener = listener);
 
     public void Map(ApproverRoutes routes) => PhoneRoutes.MapInviting(routes);
 
     public Task<RoleCertificate> AdmitAsync(HttpContext http) =>
         new ConsoleToken(_token).Admits(http.Request)
-            ? Task.FromResult(admin)
+            ? Task.FromResult(person)
             : throw CommandEndedException.Refused(
                 new Refusal(RefusalCode.CallerUnauthenticated, "open the whole address that 'vaultgrid approver' printed at its last start")
             );
@@ -41,6 +42,6 @@ internal sealed class LoopbackDoor(Invocation run, int port, RoleCertificate adm
     public byte[] Sign(HttpContext http, byte[] statement)
     {
         lock (_signing)
-            return key.SignStatement(statement);
+            return sign(statement);
     }
 }

@@ -1,7 +1,3 @@
-using System.Globalization;
-using System.Text;
-using System.Text.Json.Nodes;
-using VaultGrid.Cli.Files;
 using VaultGrid.Client;
 
 namespace VaultGrid.Cli.Wallets;
@@ -14,44 +10,10 @@ internal sealed class WalletStatementCommand()
     )
 {
     private readonly Argument<string> _account = WalletCommands.Account();
-    private readonly Option<string> _out = Inputs.Required("--out FILE", "Where the CSV goes; - for standard output");
-    private readonly Option<string?> _from = Inputs.Optional("--from YYYY-MM-DD", "First day, in UTC");
-    private readonly Option<string?> _through = Inputs.Optional("--through YYYY-MM-DD", "Last day, in UTC");
+    private readonly CsvOptions _csv = new();
 
-    protected override async Task<Report> RunAsync(Invocation run)
-    {
-        var (path, first, last) = (run.Get(_out), Day(run, _from), Day(run, _through));
-        if (first > last)
-            throw CommandEndedException.Usage("--from is later than --through");
-        var isPiped = OutputFiles.IsStandardOutput(path);
-        await using var output = OutputData.Open(path);
-        long count;
-
-        // Without the byte order mark, Excel reads a file in the machine's code page.
-        await using (
-            var writer = new StreamWriter(output.Stream, new UTF8Encoding(encoderShouldEmitUTF8Identifier: !isPiped), leaveOpen: true)
-        )
-            count = await run
-                .Grid.Wallet.WriteStatementAsync(
-                    run.Get(_account),
-                    writer,
-                    first,
-                    last > run.Now ? null : last?.AddDays(1),
-                    run.Cancellation
-                )
-                .OrEnd();
-        await output.CommitAsync(run.Cancellation);
-        return isPiped
-            ? Report.ShownAlready
-            : new Report(new JsonObject { ["file"] = path, ["payments"] = count }).Line($"wrote {path}").Field("payments", count);
-    }
-
-    private static DateTimeOffset? Day(Invocation run, Option<string?> option)
-    {
-        if (run.Get(option) is not { } text)
-            return null;
-        return DateTimeOffset.TryParseExact(text, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var day)
-            ? day
-            : throw CommandEndedException.Usage($"{option.Name} is a day such as 2027-01-31");
-    }
+    protected override Task<Report> RunAsync(Invocation run) =>
+        _csv.WriteAsync(run, "payments", (writer, since, before) =>
+            run.Grid.Wallet.WriteStatementAsync(run.Get(_account), writer, since, before, run.Cancellation)
+        );
 }

@@ -25,10 +25,10 @@ internal static class ConsoleSite
     public static IEndpointConventionBuilder Map(IEndpointRouteBuilder endpoints) => endpoints.MapGet(Root + "/{**file}", ServeAsync);
 
     /// <summary>The same files, but for the one that tells the pages who serves them.</summary>
-    public static void MapForApprover(IEndpointRouteBuilder endpoints)
+    public static void MapForApprover(IEndpointRouteBuilder endpoints, bool isForReviewer)
     {
         Map(endpoints);
-        endpoints.MapGet(Root + "/host.js", http => ServeFileAsync(http, "approver/host.js"));
+        endpoints.MapGet(Root + "/host.js", http => ServeFileAsync(http, isForReviewer ? "cases/host.js" : "approver/host.js"));
         endpoints.MapGet("/", Results.Redirect(Root).ExecuteAsync);
     }
 

@@ -1,6 +1,6 @@
 // The pages, by the first part of the address behind '#/'. Those with an icon stand in the menu, if `isFor` the user's rights.
 // The others name the entry that they belong under. One that `isOpen` needs no sign-in.
-import { isApprover } from './host.js';
+import { isApprover, isReviewer } from './host.js';
 
 const relayRoutes = [
   { path: '', title: 'Overview', icon: 'grid', page: 'overview' },
@@ -22,7 +22,15 @@ const approverRoutes = [
   { path: 'requests', title: 'Requests', under: '', page: 'requests' },
   { path: 'request', title: 'Request', under: '', page: 'request' },
   { path: 'keys', title: 'Keys', icon: 'key', page: 'own-keys' },
+  { path: 'cases', title: 'Cases', under: 'keys', page: 'cases' },
   { path: 'enrol', title: 'Enrol this phone', page: 'enrol', isOpen: true },
 ];
 
-export const routes = isApprover ? approverRoutes : relayRoutes;
+const reviewerRoutes = [
+  { path: '', title: 'Cases', icon: 'shield', page: 'cases' },
+  { path: 'cases', title: 'Cases', under: '', page: 'cases' },
+];
+
+const ownRoutes = isReviewer ? reviewerRoutes : approverRoutes;
+
+export const routes = isApprover ? ownRoutes : relayRoutes;

@@ -32,6 +32,9 @@ internal static class ScreeningCommands
         return sheet;
     }
 
+    public static string Words(ScreeningVerdict verdict) =>
+        $"{verdict.By} {verdict.Deed()}" + (verdict.Reason.Length > 0 ? $": {verdict.Reason}" : "");
+
     public static string SendersOf(ScreeningSheet sheet) =>
         string.Join(", ", sheet.HasUnknownParty ? sheet.Parties.Append("somebody whom the chain doesn't tell") : sheet.Parties);
 

@@ -13,14 +13,8 @@ internal sealed class ScreeningListCommand()
 {
     private readonly Argument<string> _account = WalletCommands.Account();
     private readonly Option<string> _state = Inputs
-        .Optional("--state STATE", "Those that are waiting, cleared, refused, released or returned", ScreeningStates.Waiting)
-        .Among(
-            ScreeningStates.Waiting,
-            ScreeningStates.Cleared,
-            ScreeningStates.Refused,
-            ScreeningStates.Released,
-            ScreeningStates.Returned
-        );
+        .Optional("--state STATE", $"One of {string.Join(", ", ScreeningStates.All)}", ScreeningStates.Waiting)
+        .Among([.. ScreeningStates.All]);
     private readonly PageOptions _page = new();
 
     protected override async Task<Report> RunAsync(Invocation run)
@@ -40,9 +34,8 @@ internal sealed class ScreeningListCommand()
             : one.Payment is { } payment ? $"payment {payment}"
             : $"request {one.RequestId}",
             one.Effects is [var first, _, ..] ? $"{first}, and {one.Effects.Count - 1} more" : string.Concat(one.Effects),
-            one.Verdicts.Count == 0 ? $"none of {string.Join(", ", one.Screeners)}" : string.Join("; ", one.Verdicts.Select(Words)),
+            one.Verdicts.Count == 0
+                ? $"none of {string.Join(", ", one.Screeners)}"
+                : string.Join("; ", one.Verdicts.Select(ScreeningCommands.Words)),
         ];
-
-    private static string Words(ScreeningVerdict verdict) =>
-        $"{verdict.By} {(verdict.Clears ? "cleared" : "refused")}" + (verdict.Reason.Length > 0 ? $": {verdict.Reason}" : "");
 }

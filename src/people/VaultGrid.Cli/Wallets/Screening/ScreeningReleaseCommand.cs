@@ -8,6 +8,14 @@ namespace VaultGrid.Cli.Wallets;
 
 internal sealed class ScreeningReleaseCommand : LeafCommand
 {
+    private static readonly string[] HeldStates =
+    [
+        ScreeningStates.Refused,
+        ScreeningStates.Waiting,
+        ScreeningStates.Frozen,
+        ScreeningStates.Blocked,
+    ];
+
     private readonly Argument<string> _account = WalletCommands.Account();
     private readonly Argument<string> _deposit = ScreeningCommands.Deposit();
     private readonly Option<string> _reason = Inputs.Required("--reason TEXT", "Why, for the other administrators and the audit log");
@@ -26,7 +34,7 @@ internal sealed class ScreeningReleaseCommand : LeafCommand
     {
         using var sitting = new Sitting(run, _admin);
         var (account, deposit, reason) = (run.Get(_account), run.Get(_deposit), PlainText.Tidy(run.Get(_reason)));
-        var held = await ScreeningCommands.FindAsync(run, account, deposit, ScreeningStates.Refused, ScreeningStates.Waiting);
+        var held = await ScreeningCommands.FindAsync(run, account, deposit, HeldStates);
         var sheet = ScreeningCommands.SheetOf(held, deposit);
         var line = sheet.Lines[0];
 
@@ -36,7 +44,7 @@ internal sealed class ScreeningReleaseCommand : LeafCommand
             .Field("says the grid", $"{string.Concat(held.Effects)}; {held.Deposit!.Screening?.Reason ?? held.State}")
             .Field("your reason", reason);
         Confirmation.Ask(run, shown, run.Get(_yes), $"release as {sitting.Signer.Identity}?");
-        var statement = VerdictStatement.For(sheet.Hash(), clears: true, run.Now, reason);
+        var statement = VerdictStatement.For(sheet.Hash(), clears: true, run.Now, reason).Qualified(DepositMeasure.None, held.Freeze);
         var verdict = ScreeningVerdict.Of(
             statement,
             reason,
@@ -45,8 +53,8 @@ internal sealed class ScreeningReleaseCommand : LeafCommand
         );
 
         var (cluster, key) = await ScreeningCommands.KeyOfAsync(run, account);
-        var after = await run.Grid.Wallet.AddVerdictAsync(cluster, key, verdict, run.Cancellation).OrEnd();
-        var isHeld = after.State is ScreeningStates.Waiting or ScreeningStates.Refused;
+        var after = await run.Grid.Wallet.AddVerdictAsync(cluster, key, verdict with { Freeze = held.Freeze }, run.Cancellation).OrEnd();
+        var isHeld = HeldStates.Contains(after.State);
         return new Report(ScreeningCommands.Json(after))
             .Field("deposit", deposit)
             .Field("state", isHeld ? "still held, until the key's quorum has released it" : after.State)

@@ -16,12 +16,12 @@ export const awaits = (screening, caller) => !releasers(screening).includes(who(
 
 export function whyHeld(screening) {
   const refusal = screening.verdicts.findLast(verdict => !verdict.clears);
-  return refusal ? ['Refused: ', quoted(refusal.reason)] : 'Waits for its screener';
+  return refusal ? [refusal.measure === 'freeze' ? 'Frozen: ' : 'Refused: ', quoted(refusal.reason)] : 'Waits for its screener';
 }
 
 function confirmRelease(key, deposit, refresh) {
   async function send({ reason }) {
-    await post(`${keyPath(key)}/release`, { hash: deposit.hash, reason });
+    await post(`${keyPath(key)}/release`, { hash: deposit.hash, freeze: deposit.hearsay.freeze, reason });
     closeDialog();
     await refresh();
   }

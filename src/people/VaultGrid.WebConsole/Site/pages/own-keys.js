@@ -16,6 +16,7 @@ import { table } from '../ui/table.js';
 import { said } from '../ui/text.js';
 
 const EVERY_MS = 15_000;
+const HELD = ['refused', 'waiting', 'frozen'];
 
 async function list() {
   const columns = {
@@ -42,7 +43,7 @@ const unverified = (key, problem) => [
 async function one({ args: [named], caller, live }) {
   const key = await orProblem(get(keyPath({ key: named })));
   if (key.problem) return unverified(named, key.problem);
-  const askHeld = async () => (await Promise.all(['refused', 'waiting'].map(state => askDeposits(key, state)))).flat();
+  const askHeld = async () => (await Promise.all(HELD.map(state => askDeposits(key, state)))).flat();
 
   // None of these may keep anybody from freezing.
   const freezes = live(() => askFreezes(key), all => all.map(freeze => freezeCard(key, freeze)), EVERY_MS);
@@ -53,6 +54,7 @@ async function one({ args: [named], caller, live }) {
     spread(heading(said(key.name), `Policy ${key.policy.number}, verified against your pins.`), freezeButton(key, refresh)),
     later(freezes),
     later(deposits),
+    link(`cases/${named}`, 'Screening cases'),
     later(totals),
     payeeCard(key),
     priceCard(key),

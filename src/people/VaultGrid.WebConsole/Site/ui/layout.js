@@ -7,8 +7,8 @@ import { capital, code, sentence } from './text.js';
 const TONES = {
   good: ['done', 'final', 'member', 'in-use', 'approved', 'active'],
   busy: ['open', 'running', 'unsigned', 'signed', 'sent', 'included', 'seen', 'waiting'],
-  warn: ['held', 'suspended', 'behind', 'silent', 'unknown', 'missing'],
-  bad: ['refused', 'rejected', 'failed', 'detached', 'reverted', 'revoked', 'lost'],
+  warn: ['held', 'suspended', 'behind', 'silent', 'unknown', 'missing', 'blocked'],
+  bad: ['refused', 'rejected', 'failed', 'detached', 'reverted', 'revoked', 'lost', 'frozen'],
 };
 
 export const toneOf = state => Object.keys(TONES).find(tone => TONES[tone].includes(state)) ?? 'plain';

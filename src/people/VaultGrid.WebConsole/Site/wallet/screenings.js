@@ -24,12 +24,16 @@ const effectsOf = ({ effects }) => [
   effects.length > EFFECTS_SHOWN && aside(`and ${count(effects.length - EFFECTS_SHOWN, 'more effect')}`),
 ];
 
-const verdictOf = ({ by, clears, reason }) =>
-  aside(said(by), clears ? ' cleared it' : ' refused it', reason && [': ', quoted(reason)]);
+const MEASURES = { block: 'blocked', freeze: 'froze' };
+
+export function verdictWords({ by, clears, measure, reason }) {
+  const deed = MEASURES[measure] ?? (clears ? 'cleared' : 'refused');
+  return [said(by), ` ${deed} it`, reason && [': ', quoted(reason)]];
+}
 
 const stateOf = ({ state, screeners, verdicts }) => [
   badge(state),
-  verdicts.map(verdictOf),
+  verdicts.map(verdict => aside(verdictWords(verdict))),
   state === 'waiting' && aside('For ', said(screeners.join(' and '))),
 ];
 

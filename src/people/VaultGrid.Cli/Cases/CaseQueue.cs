@@ -1,0 +1,47 @@
+using VaultGrid.Cli.Keys;
+using VaultGrid.Client;
+using VaultGrid.Model.Certificates;
+
+namespace VaultGrid.Cli.Cases;
+
+/// <summary>The cases of one verified key, for commands and pages alike.</summary>
+internal sealed class CaseQueue(Invocation run, NamedKey key)
+{
+    private readonly Reviewer _reviewer = new(run.Grid, run.Identity, key.Cluster, key.Key);
+
+    public NamedKey Key => key;
+
+    public static async Task<CaseQueue> OpenAsync(Invocation run, string name) => new(run, await CaseCommands.FindKeyAsync(run, name));
+
+    public async Task<(List<CaseReading> Cases, string? Next)> ListAsync(ScreeningQuery query)
+    {
+        var page = await run.Grid.Wallet.ListScreeningsAsync(key.Cluster, key.Key, query, run.Cancellation).OrEnd();
+        return ([.. page.Items.Select(Read)], page.Next);
+    }
+
+    public async Task<CaseReading> FindAsync(string name) => Read(await _reviewer.FindAsync(name, run.Cancellation).OrEnd());
+
+    /// <summary>Ends the command where this person can't decide so, before anything is signed.</summary>
+    public void Check(RoleCertificate person, CaseReading read, ReviewDecision decision)
+    {
+        if (!VerdictCheck.IsReviewer(key.Policy, person))
+            throw new CommandEndedException(
+                ExitCode.Refused,
+                RefusalCode.ApprovalStranger.Name(),
+                $"{person.Identity} with this key is no reviewer of '{key.Policy.KeyId}'",
+                "give a reviewer's --client-cert and --client-key; rules name reviewers by 'cases reviewed by NAME'"
+            );
+        if (!Reviewer.ChoicesFor(read.Status).Contains(decision))
+            throw new CommandEndedException(
+                ExitCode.Refused,
+                RefusalCode.StateConflict.Name(),
+                $"the {read.Kind} is {read.Status.State}, so a reviewer can't {CaseReading.VerbOf(decision)} it",
+                "'vaultgrid case show' has its history; only the key's quorum releases a refused or blocked deposit"
+            );
+    }
+
+    public async Task<CaseReading> DecideAsync(CaseReading read, ReviewDecision decision, string reason) =>
+        Read(await _reviewer.DecideAsync(read.Status, decision, reason, run.Cancellation).OrEnd());
+
+    private CaseReading Read(ScreeningStatus status) => new(status, _reviewer.SheetOf(status).OrEnd(), key.Policy.Book);
+}
