@@ -68,7 +68,7 @@ public sealed partial class ParameterGuardTests(RelayFixture fixture) : IClassFi
     // The grid checks these, for callers of its grains too.
     private static bool IsCheckedByGrid(string name, bool isQuery, string path) =>
         isQuery
-            ? name is "type" or "account" or "reference" or "address"
+            ? name is "type" or "account" or "reference" or "address" or "case"
                 || (name == "state" && path.Split('/').Any(step => step is "wallet" or "screenings"))
             : name is "batch" or "cursor" or "webhook";
 

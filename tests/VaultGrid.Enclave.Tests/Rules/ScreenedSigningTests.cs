@@ -113,6 +113,40 @@ public sealed class ScreenedSigningTests : IAsyncLifetime
         await SignsAsync(Instead(Asked(paid, isOwnCall: false, Clear(paid)), faster));
     }
 
+    [Theory, InlineData(false), InlineData(true)]
+    public async Task Reviewer_clears_one_payment_in_the_screeners_place_and_pays_nothing(bool isShared)
+    {
+        var carol = new SharedClient(Grid, "carol");
+        await CreateAsync(isShared, policy =>
+            policy with
+            {
+                Permissions = [carol.May(KeyOperations.Sign), .. policy.Permissions],
+                Rules = policy.Rules!.WithReviewers(["carol"]).Value,
+            }
+        );
+        var paid = Transaction();
+        var sheet = SheetOf(paid).Hash();
+        var cleared = carol.Judge(sheet, Now);
+        Approval[] lies =
+        [
+            new SharedClient(Grid, "carol").Judge(sheet, Now),
+            _payouts.Judge(sheet, Now),
+            _payouts.Judge(sheet, Now) with
+            {
+                Certificate = cleared.Certificate,
+            },
+            carol.Judge(sheet, Now, clears: false),
+            carol.Judge(sheet, Now - TimeSpan.FromMinutes(61)),
+        ];
+
+        foreach (var lie in lies)
+            await RefusesAsync(RefusalCode.ScreeningWaits, Asked(paid, isOwnCall: true, lie));
+        var subject = new SigningSubject.Document(SigningAlgorithm.EthereumTransaction, Hash256.Sha256(paid.Unsigned.Span));
+        await RefusesAsync(RefusalCode.PolicyRules, Beside(carol.Sign(_key.Hash, subject, Account).ToBytes(), [cleared], paid));
+        await SignsAsync(Asked(paid, isOwnCall: true, cleared));
+        await RefusesAsync(RefusalCode.ScreeningWaits, Asked(Transaction(nonce: 1), isOwnCall: true, cleared));
+    }
+
     private static SigningSubject.EthereumTransaction Transaction(
         ulong wei = 1,
         ulong nonce = 0,
@@ -132,14 +166,16 @@ public sealed class ScreenedSigningTests : IAsyncLifetime
             }.EncodeUnsigned()
         );
 
-    private async Task CreateAsync(bool isShared)
+    private async Task CreateAsync(bool isShared, Func<KeyPolicy, KeyPolicy>? change = null)
     {
         if (isShared)
             _deal = await _site.PlantAsync(2, policy: PolicyOf);
         _key = _deal is null ? (await Ruled.CreateAsync(_site["1/1"], PolicyOf("copied")), PolicyOf("copied")) : (_deal.Key, _deal.Policy);
         Pass(TimeSpan.FromDays(2));
 
-        KeyPolicy PolicyOf(string name) =>
+        KeyPolicy PolicyOf(string name) => change is null ? Screened(name) : change(Screened(name));
+
+        KeyPolicy Screened(string name) =>
             Ruled.With(
                 TestGrid.Policy(KeyId.Parse(name), 2, Grid.Admins, null, "m/44/60/*/0/*") with
                 {

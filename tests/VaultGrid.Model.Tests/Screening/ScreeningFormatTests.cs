@@ -36,6 +36,18 @@ public sealed class ScreeningFormatTests
     }
 
     [Fact]
+    public void Measure_and_freeze_are_signed_in_the_place_of_the_reason()
+    {
+        var plain = VerdictStatement.For(default, clears: false, DateTimeOffset.UnixEpoch, "case 17");
+
+        Assert.Equal(plain, plain.Qualified(DepositMeasure.None, freeze: null));
+        Assert.Equal(
+            "0xc81391e3454db1ec31fabc22e005813d3d541d1e6261575e443f2a578003d540",
+            plain.Qualified(DepositMeasure.Freeze, Hash256.Sha256([1])).Reason.ToString()
+        );
+    }
+
+    [Fact]
     public void Sheet_leaves_out_the_fee_and_nothing_else()
     {
         ScreeningSheet[] others =

@@ -33,7 +33,8 @@ public sealed class WalletGrid : ProcessGrid, IAsyncLifetime
 
     /// <summary>An account with 100 ETH and a million USDC, of a new key with <see cref="ProcessGrid.RulesFor"/>.</summary>
     /// <param name="screener">Who must clear all its payments, if somebody must.</param>
-    public async Task<WalletAccountStatus> OpenAsync(TlsIdentity? screener = null)
+    /// <param name="reviewer">Who may decide in the screener's place. The name sorts before the other clients'.</param>
+    public async Task<WalletAccountStatus> OpenAsync(TlsIdentity? screener = null, TlsIdentity? reviewer = null)
     {
         var name = KeyId.Parse(NewName());
         string[] tokens = ["eip155:31337/coin ETH 18", $"eip155:31337/{Usdc} USDC 6"];
@@ -42,6 +43,12 @@ public sealed class WalletGrid : ProcessGrid, IAsyncLifetime
         var policy = Policy(name, SigningAlgorithm.EthereumTransaction, "m/44'/60'/0'/0/*", [.. rules], tokens);
         if (screener is not null)
             policy = policy with { Permissions = [.. policy.Permissions, KeyGrant.For(screener.Certificate, KeyOperations.Sign)] };
+        if (reviewer is not null)
+            policy = policy with
+            {
+                Permissions = [KeyGrant.For(reviewer.Certificate, KeyOperations.Sign), .. policy.Permissions],
+                Rules = policy.Rules!.WithReviewers([reviewer.Certificate.Identity.Name]).Value,
+            };
         await Local.CreateKeyAsync(Cluster, policy, Cancel);
         return await Local.OpenFundedAccountAsync(Cluster, name, Cancel);
     }

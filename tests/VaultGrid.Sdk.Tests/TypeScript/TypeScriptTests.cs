@@ -65,7 +65,15 @@ public sealed class TypeScriptTests(WalletGrid grid, InstalledPackage package) :
     {
         using var screener = await ListScreener.AdmitAsync(grid.Local, ListScreener.Name, Cancel);
         var files = Path.Combine(grid.Local.Ceremony.Directory, ListScreener.Name);
-        await NodeAsync("screening.test.js", $"ACCOUNT={(await grid.OpenAsync(screener)).Name}", $"SCREENER={files}");
+        using var reviewer = await ListScreener.AdmitAsync(grid.Local, "carol", Cancel);
+        var account = await grid.OpenAsync(screener, reviewer);
+        await NodeAsync(
+            "screening.test.js",
+            $"ACCOUNT={account.Name}",
+            $"KEY=1/{account.KeyId}",
+            $"REVIEWER={Path.Combine(grid.Local.Ceremony.Directory, "carol")}",
+            $"SCREENER={files}"
+        );
     }
 
     [Fact]

@@ -36,7 +36,8 @@ internal sealed class ScreenedAccount(SweepSite site, SweptAccount swept, OwnCal
         KeyCustody custody = KeyCustody.Shared,
         bool isBitcoin = false,
         bool holdsDeposits = false,
-        string[]? rules = null
+        string[]? rules = null,
+        bool isReviewed = false
     )
     {
         var site = screening.Sweeps;
@@ -46,6 +47,12 @@ internal sealed class ScreenedAccount(SweepSite site, SweptAccount swept, OwnCal
             Permissions = [.. policy.Permissions, KeyGrant.For(screening.Screener.Certificate, KeyOperations.Sign)],
             Rules = policy.Rules!.WithDepositScreener(holdsDeposits ? ListScreener.Name : null).Value,
         };
+        if (isReviewed)
+            policy = policy with
+            {
+                Permissions = [KeyGrant.For(screening.Reviewer.Certificate, KeyOperations.Sign), .. policy.Permissions],
+                Rules = policy.Rules.WithReviewers([screening.Reviewer.Certificate.Identity.Name]).Value,
+            };
         var key = await site.MakeKeyAsync(custody, policy);
 
         // The wallet takes its keepers from the nodes that are known to hold the key.
@@ -128,13 +135,18 @@ internal sealed class ScreenedAccount(SweepSite site, SweptAccount swept, OwnCal
         site.Wallet.AddVerdictAsync(Status.Clusters[0], Status.Key!.Value, verdict, Cancellation);
 
     /// <summary>An administrator's word for a sheet.</summary>
-    public Task<Outcome<ScreeningStatus>> ReleaseAsync(Hash256 sheet, int admin)
+    public Task<Outcome<ScreeningStatus>> ReleaseAsync(Hash256 sheet, int admin, Hash256? freeze = null)
     {
         var (signer, statement) = (
             site.Grid.Ceremony.Admins[admin],
-            VerdictStatement.For(sheet, true, DateTimeOffset.UtcNow, "a namesake")
+            VerdictStatement.For(sheet, true, DateTimeOffset.UtcNow, "a namesake").Qualified(DepositMeasure.None, freeze)
         );
-        return AddAsync(ScreeningVerdict.Of(statement, "a namesake", signer.Certificate.Der, signer.Release(statement)));
+        return AddAsync(
+            ScreeningVerdict.Of(statement, "a namesake", signer.Certificate.Der, signer.Release(statement)) with
+            {
+                Freeze = freeze,
+            }
+        );
     }
 
     public Task ScreenDepositsByAsync(string? name) =>

@@ -45,3 +45,15 @@ test('an exception is no verdict, and the screener is asked again', async () => 
 });
 
 test('a signal ends the screener', () => (stop.abort(), running));
+
+test('one decision of a reviewer clears an own call while the screener is stopped', async () => {
+    const { KEY, REVIEWER } = process.env;
+    const grid = await connect({ certificateFile: `${REVIEWER}.pem`, keyFile: `${REVIEWER}.key` });
+    const reviewer = (await grid.key(KEY)).reviewer();
+    const order = { id: 'reviewed', to: cleared, amount: '1' };
+    await payer.pay(order);
+    const [waiting] = (await reviewer.list()).items;
+    await reviewer.decide(waiting, 'clear', 'a known customer');
+    await assert.rejects(reviewer.decide(waiting, 'refuse', 'too late'), { code: 'state.conflict' });
+    assert.ok((await settle(order)).hash);
+});
