@@ -20,6 +20,7 @@ internal sealed class RequestStatusCommand()
     private async Task<Report> ReportAsync(Invocation run, RequestId id, Client.RequestStatus status)
     {
         var report = await RequestResult.FiledAsync(run, id, run.Get(_hash), status);
+        await FiledReplacements.AddAsync(run, status, report);
         if (run.Screen.Json || await new OpenRequestText(run).OfAsync(status) is not { } open)
             return report;
         report.Field("summary", open.Headline);
