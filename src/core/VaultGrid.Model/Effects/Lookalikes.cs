@@ -40,6 +40,8 @@ public static class Lookalikes
     private static bool IsAlike(string key, string known)
     {
         var other = RuleNames.KeyOf(known);
+        if (TruncatedAddresses.IsCutFrom(key, other) || TruncatedAddresses.IsCutFrom(other, key))
+            return true;
 
         // Addresses in Base58 have two lengths.
         if (

@@ -64,6 +64,9 @@ public abstract partial class ChainFamily
     /// <summary>Why one of its addresses may be a mistake, though it is valid; null for any other text.</summary>
     internal virtual string? DoubtAbout(string address) => null;
 
+    /// <summary>True for one of its addresses that is shorter than most, where no checksum tells whether it is whole.</summary>
+    internal virtual bool MayBeTruncated(string address) => false;
+
     /// <summary>How many leading characters of one of its addresses tell only their kind, for <see cref="Lookalikes"/>.</summary>
     internal abstract int PrefixLengthOf(string address);
 

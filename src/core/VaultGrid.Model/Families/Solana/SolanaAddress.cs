@@ -32,6 +32,9 @@ internal static class SolanaAddress
         && !Bech32Beginnings.Any(beginning => text.StartsWith(beginning, StringComparison.OrdinalIgnoreCase))
         && !(IsInOneCase(text) && text.AsSpan(0, 8).Contains('1'));
 
+    /// <summary>True for about one whole address in 17, and for most others once they have lost a character.</summary>
+    public static bool IsShort(string text) => text.Length == LongestText - 1 && BytesOf(text) is not null;
+
     /// <summary>False for an address that no key has: programs derive theirs off the curve, and so do token accounts.</summary>
     public static bool IsOnCurve(string address)
     {

@@ -53,6 +53,8 @@ public sealed class SolanaFamily : SignOnlyFamily
     public override Outcome<SignedTransaction> Combine(ReadOnlySpan<byte> document, IReadOnlyList<KeySignature> signatures) =>
         TransactionOf(document).Then(transaction => transaction.With(signatures));
 
+    internal override bool MayBeTruncated(string address) => SolanaAddress.IsShort(address);
+
     internal override bool LooksLikeAddress(string text) => SolanaAddress.LooksLike(text);
 
     internal override string? SpellingOf(string address) => SolanaAddress.BytesOf(address) is null ? null : address;

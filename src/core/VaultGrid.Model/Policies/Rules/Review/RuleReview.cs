@@ -15,6 +15,7 @@ public static class RuleReview
         return
         [
             .. SymbolClashes.Of(rules.Tokens),
+            .. TruncatedAddresses.Mistakes(rules),
             .. Postdated(rules, now),
             .. Told(rules, rule => new RuleReach(rule, rules).WhyNever(now)),
         ];
@@ -41,11 +42,13 @@ public static class RuleReview
     public static IEnumerable<string> Doubts(PolicyRules rules)
     {
         ArgumentNullException.ThrowIfNull(rules);
-        return from named in rules.Addresses
+        var doubts =
+            from named in rules.Addresses
             from family in ChainFamilies.All
             let doubt = family.DoubtAbout(named.Address)
             where doubt is not null
             select $"in the list '{named.List}', {doubt}";
+        return doubts.Concat(TruncatedAddresses.Doubts(rules));
     }
 
     // Such a price would never look old. One day's grace is for time zones.
