@@ -37,26 +37,16 @@ public sealed class SignOnlyFamilyTests
     }
 
     [Theory, MemberData(nameof(Names))]
-    public void No_bytes_break_a_decoder_or_get_a_line_of_their_own_before_approvers(string name)
-    {
-        var family = Built.FamilyOf(name);
-        var target = new FuzzTarget(name, bytes =>
-        {
-            var document = WrittenTransaction.Read(bytes, family).Is(out var opened, out _) ? opened : bytes;
-            if (!family.Read(document).Is(out var reading, out var refusal))
-                return refusal.Detail;
-            _ = family.Combine(document, [new KeySignature(new byte[32], new byte[65])]);
-            var texts = reading
-                .Effects.Select(effect => effect.Text)
-                .Concat(reading.Warnings)
-                .Concat(reading.Terms.Select(term => term.Value));
-            return texts.Any(text => text.Any(char.IsControl))
-                ? throw new DefectException("approvers are shown a control character")
-                : string.Join(' ', reading.Effects.Select(effect => effect.Kind));
-        });
+    public void No_bytes_break_a_decoder_or_get_a_line_of_their_own_before_approvers(string name) =>
+        Fuzz(name, Built.FamilyOf(name), [Built.Document(name), Built.File(name)]);
 
-        new FuzzRun(target, [Built.Document(name), Built.File(name)], Seeded.New(out _).Next()).Go(Soak.Cases(3000));
-    }
+    [Fact]
+    public void No_change_of_trons_other_forms_breaks_its_decoder() =>
+        Fuzz(
+            "tron-makers",
+            TronFamily.Instance,
+            [.. TronMakers.All.SelectMany(built => new[] { TronMakers.Open(built.File).Value, Encoding.UTF8.GetBytes(built.File) })]
+        );
 
     [Theory]
     [InlineData($" {Built.SolanaPayee}\u200B", Built.SolanaPayee)]
@@ -125,6 +115,26 @@ public sealed class SignOnlyFamilyTests
         var policy = new TestGrid(DateTimeOffset.UnixEpoch.AddYears(56)).KeyPolicy() with { Algorithms = [listed] };
 
         Assert.Equal((solana, tron), (policy.Allows(SigningAlgorithm.SolanaTransaction), policy.Allows(SigningAlgorithm.TronTransaction)));
+    }
+
+    private static void Fuzz(string name, SignOnlyFamily family, byte[][] seeds)
+    {
+        var target = new FuzzTarget(name, bytes =>
+        {
+            var document = WrittenTransaction.Read(bytes, family).Is(out var opened, out _) ? opened : bytes;
+            if (!family.Read(document).Is(out var reading, out var refusal))
+                return refusal.Detail;
+            _ = family.Combine(document, [new KeySignature(new byte[32], new byte[65])]);
+            var texts = reading
+                .Effects.Select(effect => effect.Text)
+                .Concat(reading.Warnings)
+                .Concat(reading.Terms.Select(term => term.Value));
+            return texts.Any(text => text.Any(char.IsControl))
+                ? throw new DefectException("approvers are shown a control character")
+                : string.Join(' ', reading.Effects.Select(effect => effect.Kind));
+        });
+
+        new FuzzRun(target, seeds, Seeded.New(out _).Next()).Go(Soak.Cases(3000));
     }
 
     private static Judgement Judge(SigningReading reading, string token, string forbid) =>

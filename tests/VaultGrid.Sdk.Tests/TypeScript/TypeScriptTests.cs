@@ -54,7 +54,17 @@ public sealed class TypeScriptTests(WalletGrid grid, InstalledPackage package) :
     public async Task The_signer_for_tronweb_pays_a_token(KeyKind kind, string path)
     {
         const string Usdt = "tron:any/TR7NHqjeKQxGTCi8q8ZY4pL8otSzgjLj6t USDT 6";
-        var key = await grid.CreateAsync(TronFamily.Instance, kind, null, Usdt, "permit transfer each 1000 USDT fee 40 TRX by local");
+        const string Client = "TSnj8A1Gydm251NcMxy1UBJ4hsaZ7RZWYt";
+        var key = await grid.CreateAsync(
+            TronFamily.Instance,
+            kind,
+            null,
+            Usdt,
+            "permit transfer except losses each 1000 USDT fee 40 TRX by local",
+            "permit staking calling FreezeBalanceV2Contract each 7000 TRX fee 3 TRX by local",
+            $"permit lending to {Client} each 7000 TRX total 10000 TRX in 1d fee 3 TRX by local",
+            $"permit proxy to {Client} fee 40 TRX by local"
+        );
         if (kind.IsShared())
             await CompileAsync(Repository.PathOf("docs", "tron.md"), "tron-page.ts", "1/trx", $"1/{key}", "--skipLibCheck");
         await NodeAsync("tron.test.js", $"KEY=1/{key}", $"ACCOUNT={path}");

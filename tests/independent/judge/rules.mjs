@@ -75,8 +75,9 @@ export function writeRules(rules, chain) {
 
 const isInMoney = (permit) => Boolean(permit.eachWorth ?? permit.totalWorth);
 const isLimited = (permit) => Object.keys(permit.each).length + Object.keys(permit.total).length > 0 || isInMoney(permit);
+const isReadable = (rule, kind) => readable.includes(kind) || (rule.asker !== "client" && ["staking", "lending", "proxy"].includes(kind));
 const hasKind = (rule, kind) =>
-  rule.kinds.some((name) => name === kind || name === "any" || (name === "readable" && readable.includes(kind)));
+  rule.kinds.some((name) => name === kind || name === "any" || (name === "readable" && isReadable(rule, kind)));
 
 // What one key's signatures have really done, held against its rules.
 export class Books {
@@ -187,7 +188,7 @@ export class Books {
     if (!this.#inScope(permit, change) || (permit.at && !this.#isAt(permit.at, change))) return false;
     if (permit.calling && !this.#isCalled(permit, change)) return false;
     if (!isLimited(permit)) return true;
-    if (change.asset === undefined) return permit.kinds.includes(change.kind);
+    if (change.asset === undefined) return permit.kinds.includes(change.kind) || (change.kind === "proxy" && permit.asker !== "client");
     const most = permit.each[change.asset] ?? permit.total[change.asset];
     if (!isInMoney(permit)) return most !== undefined && change.amount <= most;
     const isPriced = change.asset in this.#chain.money.prices;

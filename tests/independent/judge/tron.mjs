@@ -18,7 +18,7 @@ const unit = 10n ** 6n;
 const terms = {
   assets: { TRX: { decimals: 6, unit: 100n * unit }, USDT: { decimals: 6, unit }, GOLD: { decimals: 6, unit } },
   coin: "TRX",
-  kinds: [["transfer"], ["transfer", "allowance"], ["readable"], ["any"]],
+  kinds: [["transfer"], ["transfer", "allowance"], ["transfer", "staking", "lending", "proxy"], ["readable"], ["any"]],
   fees: [20n * unit, 120n * unit],
   defaultFee: 200n * unit,
   lists: { clients, blocked: [blocked] },
@@ -31,12 +31,15 @@ const terms = {
 const builder = new TronWeb({ fullHost: "http://tron.invalid" }).transactionBuilder;
 const anybody = () => pick([...clients, ...clients, stranger, blocked]);
 const times = () => pick([1n, 1n, 2n, 4n, 11n]);
+const resource = () => pick(["ENERGY", "BANDWIDTH"]);
 const change = (kind, to, asset, amount) => ({ kind, to, asset, amount, way: [] });
 
 async function trigger(from, options, name, more = {}) {
   const [symbol, to, amount] = [pick(["USDT", "USDT", "GOLD", "UNDECLARED"]), anybody(), unit * times()];
   const parameters = [{ type: "address", value: to }, { type: "uint256", value: String(amount) }];
-  const all = { ...options, ...more, feeLimit: pick([15e6, 15e6, 100e6, 300e6]), txLocal: true };
+  const words = [TronWeb.address.toHex(to), amount.toString(16)].map((word) => word.padStart(64, "0"));
+  const rawParameter = more.keepsPrefix ? words.join("") : undefined;
+  const all = { ...options, ...more, rawParameter, feeLimit: pick([15e6, 15e6, 100e6, 300e6]), txLocal: true };
   const { transaction } = await builder.triggerSmartContract(contracts[symbol], `${name}(address,uint256)`, all, parameters, from);
   const kind = { transfer: "transfer", approve: "allowance", increaseAllowance: "allowance" }[name];
   const along = [
@@ -64,19 +67,43 @@ const drawers = {
     const heirs = [...owner.keys, ...active.keys].map((key) => key.address);
     return [await builder.updateAccountPermissions(from, owner, undefined, [active], options), heirs.map((heir) => change("ownership", heir))];
   },
-  staking: async (from, options) => [await builder.freezeBalanceV2(1e6, "ENERGY", from, options), [change("call")]],
+  "token with prefix": (from, options) => trigger(from, options, pick(["transfer", "approve"]), { keepsPrefix: true }),
+  async staking(from, options) {
+    const [build, amount] = [pick(["freezeBalanceV2", "unfreezeBalanceV2"]), 100n * unit * times()];
+    return [await builder[build](Number(amount), resource(), from, options), [change("staking", from, "TRX", amount)]];
+  },
+  async withdrawal(from, options) {
+    return [await builder[pick(["withdrawExpireUnfreeze", "withdrawBlockRewards"])](from, options), [change("staking", from, "TRX", 0n)]];
+  },
+  async votes(from, options) {
+    const votes = Object.fromEntries(several(1, 3, () => [anybody(), 100 * Number(times())]));
+    return [await builder.vote(votes, from, options), Object.entries(votes).map(([to, trx]) => change("staking", to, "TRX", BigInt(trx) * unit))];
+  },
+  async lending(from, options) {
+    const [to, amount, isLocked] = [anybody(), 100n * unit * times(), chance(30)];
+    const transaction = await builder.delegateResource(Number(amount), to, resource(), from, isLocked, isLocked ? 1200 : undefined, options);
+    return [transaction, [change("lending", to, "TRX", amount)]];
+  },
+  async "taking back"(from, options) {
+    const to = anybody();
+    return [await builder.undelegateResource(100e6, to, resource(), from, options), [change("lending", to, "TRX", 0n)]];
+  },
+  async activation(from, options) {
+    const to = anybody();
+    return [await builder.createAccount(to, from, options), [change("lending", to, "TRX", 0n)]];
+  },
   "TRC-10": async (from, options) => [await builder.sendToken(anybody(), 5, "1002000", from, options), [change("call")]],
 };
 
 async function draw(from) {
-  const name = chance(60) ? pick(["TRX", "token"]) : pick(Object.keys(drawers));
+  const name = chance(50) ? pick(["TRX", "token"]) : pick(Object.keys(drawers));
   const timestamp = 1.8e12 + below(1e9);
   const blockHeader = { ref_block_bytes: "1a2b", ref_block_hash: sha256(`${timestamp}`).slice(0, 16), timestamp, expiration: timestamp + 36e5 };
   const permissionId = chance(8) ? 2 : undefined;
   const [transaction, changes] = await drawers[name](from, { blockHeader, permissionId });
   if (chance(20)) transaction.raw_data.data = Buffer.from(`invoice ${below(1e6)}`).toString("hex");
   const bytes = Buffer.from(utils.transaction.txJsonToPb(transaction).getRawData().serializeBinary());
-  return { name, bytes, feeLimit: BigInt(transaction.raw_data.fee_limit ?? 0), changes: permissionId ? [...changes, change("call")] : changes };
+  return { name, bytes, feeLimit: BigInt(transaction.raw_data.fee_limit ?? 0), changes: permissionId ? [...changes, change("proxy", from)] : changes };
 }
 
 // What nodes would read as the same transaction, or as another than it seems.

@@ -8,7 +8,7 @@ namespace VaultGrid.Model;
 /// <summary>An <see cref="Effect"/> without its words, or the transfer of a deposit.</summary>
 public sealed record SheetLine
 {
-    /// <inheritdoc cref="Effect.Kind"/>
+    /// <summary>What happens. Staking, lending and acting as a proxy are allowances here.</summary>
     public required EffectKind Kind { get; init; }
 
     /// <inheritdoc cref="Effect.Chain"/>
@@ -52,7 +52,8 @@ public sealed record SheetLine
         );
         return new SheetLine
         {
-            Kind = effect.Kind,
+            // Released screeners refuse a sheet with a kind that they don't know. The later ones all grant a use and move nothing.
+            Kind = RuleKinds.FormerCalls.Contains(effect.Kind) ? EffectKind.Allowance : effect.Kind,
             Chain = effect.Chain,
             Beneficiary = effect.Beneficiary,
             Asset = effect.Asset,

@@ -109,7 +109,7 @@ public static class SubjectText
 
     private static IEnumerable<string> Warnings(SignRequest request, SigningReading reading)
     {
-        foreach (var warning in reading.Warnings)
+        foreach (var warning in reading.Warnings.Concat(LongExpiry.Of(reading, request.Expires).Except(reading.Warnings)))
             yield return warning;
         if (reading.Expires is { } end && request.Expires - end > Slack)
             yield return $"the transaction expires at {Model.Json.UtcTime.Format(end)}, before the request does: a later signature pays nothing";

@@ -18,9 +18,9 @@ providers.HttpProvider.prototype.request = async (url, body) =>
 const signer = await tronSigner(await (await connect()).key(name), path);
 const tronWeb = signer.attach(new TronWeb({ fullHost: 'http://tron.invalid' }));
 
-async function build(amount, from) {
+async function build(amount, from, more) {
     const parameters = [{ type: 'address', value: client }, { type: 'uint256', value: amount }];
-    const options = { feeLimit: 30e6, txLocal: true };
+    const options = { feeLimit: 30e6, txLocal: true, ...more };
     return (await tronWeb.transactionBuilder.triggerSmartContract(usdt, 'transfer(address,uint256)', options, parameters, from)).transaction;
 }
 
@@ -33,6 +33,37 @@ test("another account's transaction is signed only on demand", async () => {
     const foreign = await build(1e6, client);
     await assert.rejects(tronWeb.trx.sign(foreign), { code: 'input.malformed', detail: /not of the account/ });
     assert.equal(tronWeb.trx.ecRecover(await signer.signTransaction(foreign, { otherAccount: true })), signer.address);
+});
+
+const stranger = 'TLrtXaP4Yp1AGqrwQLGoHD5yGh4tTAvPbe';
+const sign = async (built) => signer.signTransaction(await built, { otherAccount: true });
+const signs = async (built) => assert.equal(tronWeb.trx.ecRecover(await sign(built)), signer.address);
+const refuses = (built) => assert.rejects(sign(built), { code: 'policy.rules' });
+
+test("a payee with Tron's prefix is paid within the limit, unless that is a loss", async () => {
+    const words = (to, amount) => [TronWeb.address.toHex(to), amount.toString(16)].map((word) => word.padStart(64, '0'));
+    const pay = (to, amount) => build(0, signer.address, { rawParameter: words(to, amount).join('') });
+    await signs(pay(client, 1000e6));
+    await refuses(pay(client, 1001e6));
+    await refuses(pay(usdt, 1e6));
+});
+
+test('staking and lending keep to type, receiver and limits', async () => {
+    const builder = tronWeb.transactionBuilder;
+    await signs(builder.freezeBalanceV2(7000e6, 'ENERGY'));
+    await refuses(builder.freezeBalanceV2(7001e6, 'ENERGY'));
+    await refuses(builder.unfreezeBalanceV2(1e6, 'ENERGY'));
+    await refuses(builder.delegateResource(1e6, stranger, 'ENERGY'));
+    await refuses(builder.delegateResource(7001e6, client, 'ENERGY'));
+    await signs(builder.delegateResource(7000e6, client, 'ENERGY'));
+    await signs(builder.undelegateResource(7000e6, client, 'ENERGY'));
+    await refuses(builder.delegateResource(3001e6, client, 'ENERGY'));
+});
+
+test('an active permission is used only for the account that the rules name', async () => {
+    await signs(build(1e6, client, { permissionId: 2 }));
+    await refuses(build(1001e6, client, { permissionId: 2 }));
+    await refuses(build(1e6, stranger, { permissionId: 2 }));
 });
 
 test("a contract's send signs here", async () => {

@@ -29,7 +29,26 @@ internal sealed class ProtoMessage
     }
 
     /// <summary>Reads a message that has no other fields than these.</summary>
-    public static Outcome<ProtoMessage> Parse(ReadOnlySpan<byte> bytes, string what, params (int Field, Holds Holds)[] fields)
+    public static Outcome<ProtoMessage> Parse(ReadOnlySpan<byte> bytes, string what, params (int Field, Holds Holds)[] fields) =>
+        Parse(bytes, what, fields, takesDefaults: false);
+
+    /// <summary>
+    /// The same inside a contract's parameter. Nodes hash those bytes as they came, so the zeros that some encoders write may stay.
+    /// </summary>
+    public static Outcome<ProtoMessage> ParseInner(ReadOnlySpan<byte> bytes, string what, params (int Field, Holds Holds)[] fields) =>
+        Parse(bytes, what, fields, takesDefaults: true);
+
+    /// <summary>A field with bytes, as it is encoded.</summary>
+    public static byte[] Encode(int field, ReadOnlySpan<byte> bytes) =>
+        [.. EncodeNumber((field << 3) | BytesType), .. EncodeNumber(bytes.Length), .. bytes];
+
+    public long Number(int field) => _values.Find(value => value.Field == field).Number;
+
+    public byte[] Bytes(int field) => All(field).FirstOrDefault([]);
+
+    public IEnumerable<byte[]> All(int field) => _values.Where(value => value.Field == field).Select(value => value.Bytes);
+
+    private static Outcome<ProtoMessage> Parse(ReadOnlySpan<byte> bytes, string what, (int Field, Holds Holds)[] fields, bool takesDefaults)
     {
         var (message, last) = (new ProtoMessage(), 0L);
         var reader = new WireReader(bytes);
@@ -44,7 +63,7 @@ internal sealed class ProtoMessage
             if (field < last || (field == last && holds != Holds.Several))
                 reader.Fail($"its field {field} is repeated or out of order, so that it doesn't encode back the same");
             var number = ReadNumber(ref reader);
-            if (number == 0)
+            if (number == 0 && !takesDefaults)
                 reader.Fail($"its field {field} is empty or zero, so that it doesn't encode back the same");
             message._values.Add((field, number, holds == Holds.Number ? [] : reader.Fixed((int)Math.Min(number, int.MaxValue)).ToArray()));
             last = field;
@@ -52,16 +71,6 @@ internal sealed class ProtoMessage
 
         return reader.End(what, out var refusal, RefusalCode.TransactionMalformed) ? message : refusal;
     }
-
-    /// <summary>A field with bytes, as it is encoded.</summary>
-    public static byte[] Encode(int field, ReadOnlySpan<byte> bytes) =>
-        [.. EncodeNumber((field << 3) | BytesType), .. EncodeNumber(bytes.Length), .. bytes];
-
-    public long Number(int field) => _values.Find(value => value.Field == field).Number;
-
-    public byte[] Bytes(int field) => All(field).FirstOrDefault([]);
-
-    public IEnumerable<byte[]> All(int field) => _values.Where(value => value.Field == field).Select(value => value.Bytes);
 
     // Seven bits to a byte, the lowest first. A negative number has a tenth byte.
     private static long ReadNumber(ref WireReader reader)

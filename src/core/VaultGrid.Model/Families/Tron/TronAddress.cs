@@ -6,7 +6,8 @@ namespace VaultGrid.Model.Tron;
 /// <summary>An address of Tron: the 20 bytes that Ethereum has for the same key, behind the byte 0x41, in Base58 with a checksum.</summary>
 internal static class TronAddress
 {
-    private const byte Prefix = 0x41;
+    public const byte Prefix = 0x41;
+    public const string Fault = "an address is not the byte 0x41 and 20 more";
 
     public static string Of(EthereumAddress account) => Base58Address.Encode(Prefix, account.AsSpan());
 

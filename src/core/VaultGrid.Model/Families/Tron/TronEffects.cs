@@ -12,6 +12,10 @@ internal sealed class TronEffects(TronTransaction transaction, TokenBook tokens)
     // An account has ten permissions of five keys each.
     private const int MostKeys = 50;
 
+    // Permission 0 is the owner's, and 1 only produces blocks.
+    private const int FirstActivePermission = 2;
+    private const int OperationBytes = 32;
+
     private readonly List<Effect> _effects = [];
     private readonly List<string> _warnings = [];
 
@@ -27,61 +31,71 @@ internal sealed class TronEffects(TronTransaction transaction, TokenBook tokens)
 
     public Outcome<IReadOnlyList<Effect>> Read()
     {
+        var contract = TronContract.Of(transaction);
         var read = transaction.Type switch
         {
-            TronTransaction.Transfer => Parse(TronTransaction.TransferFields).Then(Transfers),
-            TronTransaction.Trigger => Parse(TronTransaction.TriggerFields).Then(Triggers),
-            TronTransaction.PermissionUpdate => Parse(TronTransaction.UpdateFields).Then(Permits),
-            _ => Unread(),
+            TronContractType.TransferContract => contract.Then(Transfers),
+            TronContractType.TriggerSmartContract => contract.Then(Triggers),
+            TronContractType.AccountPermissionUpdateContract => contract.Then(Permits),
+            _ => StakesOrCalls(contract),
         };
         if (read.Refusal is { } refusal)
             return refusal;
-
-        // Other keys may sign beside this one, for an account that the key's administrators have never heard of.
         if (transaction.Permission > 0)
-            Add(Of(EffectKind.Call, $"signs under permission {transaction.Permission} of {Account ?? "an account"}"));
+            Add(AsProxy());
         return _effects;
     }
 
-    public void Add(Effect effect) => _effects.Add(effect);
+    public void Add(Effect effect) => _effects.Add(Named(effect) with { AsCall = effect.AsCall is { } call ? Named(call) : null });
 
     public void Warn(string what) => _warnings.Add(what);
 
-    private static Outcome<EthereumAddress> AddressIn(ProtoMessage message, int field) =>
-        TronAddress.From(message.Bytes(field)) is { } address ? address : NoAddress();
+    public Effect Of(EffectKind kind, string text) =>
+        new()
+        {
+            Kind = kind,
+            Chain = Chain,
+            Text = text,
+            Source = Account,
+        };
 
-    private static Refusal NoAddress() => TronTransaction.Malformed("an address is not the byte 0x41 and 20 more");
+    private Effect Named(Effect effect) => effect with { Operation = Enum.GetName(transaction.Type) };
 
-    private Outcome<ProtoMessage> Parse((int, Holds)[] fields) =>
-        Owner is null ? NoAddress() : ProtoMessage.Parse(transaction.Contract, $"the {transaction.TypeName}", fields);
-
-    private Outcome<Done> Unread()
+    // Other keys may sign beside this one, for an account that the key's administrators have never heard of.
+    private Effect AsProxy()
     {
-        Add(
-            Of(
-                EffectKind.Call,
-                $"makes a {transaction.TypeName} with the data {MessageText.ShowData(transaction.Contract)}: {UnreadCall.Unknown}"
-            ) with
+        var call = Of(EffectKind.Call, $"signs under permission {transaction.Permission} of {Account ?? "an account"}");
+        return Account is null || transaction.Permission < FirstActivePermission
+            ? call
+            : call with
             {
-                HidesCalls = true,
-            }
-        );
+                Kind = EffectKind.Proxy,
+                Beneficiary = Account,
+                AsCall = call,
+            };
+    }
+
+    private Outcome<Done> StakesOrCalls(Outcome<TronContract> parsed)
+    {
+        var text = $"makes a {transaction.TypeName} with the data {MessageText.ShowData(transaction.Contract)}: {UnreadCall.Unknown}";
+        var call = Of(EffectKind.Call, text) with { HidesCalls = true };
+        var read = parsed.Is(out var contract, out _) ? new TronStaking(this, contract).Read(transaction.Type) : [];
+        foreach (var effect in read.Select(one => one with { AsCall = call }).DefaultIfEmpty(call))
+            Add(effect);
         return default(Done);
     }
 
-    private Outcome<Done> Transfers(ProtoMessage transfer) =>
-        AddressIn(transfer, 2)
-            .Then<Done>(to =>
-            {
-                Add(Payment(Effect.Coin, transfer.Number(3), to) with { IsPlainPayment = true });
-                return default(Done);
-            });
-
-    private Outcome<Done> Triggers(ProtoMessage trigger)
+    private Outcome<Done> Transfers(TronContract transfer)
     {
-        if (!AddressIn(trigger, 2).Is(out var contract, out var refusal))
-            return refusal;
-        var (sun, data, units) = (trigger.Number(3), trigger.Bytes(4), trigger.Number(5));
+        var payee = TronAddress.From(transfer.Bytes("to_address"))!.Value;
+        Add(Payment(Effect.Coin, transfer.Number("amount"), payee) with { IsPlainPayment = true });
+        return default(Done);
+    }
+
+    private Outcome<Done> Triggers(TronContract trigger)
+    {
+        var contract = TronAddress.From(trigger.Bytes("contract_address"))!.Value;
+        var (sun, data, units) = (trigger.Number("call_value"), trigger.Bytes("data"), trigger.Number("call_token_value"));
         var call = Call.Of(new EffectList(null, tokens), contract, data, account: null);
         Effect Along(Effect payment) =>
             payment with
@@ -95,16 +109,16 @@ internal sealed class TronEffects(TronTransaction transaction, TokenBook tokens)
         if (sun > 0 || data.Length == 0)
             Add(Along(Payment(Effect.Coin, sun, contract)));
         if (units > 0)
-            Add(Along(Payment($"TRC-10:{trigger.Number(6)}", units, contract)));
+            Add(Along(Payment($"TRC-10:{trigger.Number("token_id")}", units, contract)));
         if (data.Length > 0)
             TronCalls.Read(this, contract, data);
         return default(Done);
     }
 
     // The update replaces all of the account's permissions, so each key that it names gains.
-    private Outcome<Done> Permits(ProtoMessage update)
+    private Outcome<Done> Permits(TronContract update)
     {
-        foreach (var (field, role) in new[] { (2, "the owner"), (3, "the witness"), (4, "an active") })
+        foreach (var (field, role) in new[] { ("owner", "the owner"), ("witness", "the witness"), ("actives", "an active") })
         {
             foreach (var permission in update.All(field))
             {
@@ -114,7 +128,7 @@ internal sealed class TronEffects(TronTransaction transaction, TokenBook tokens)
         }
 
         Warn($"changes who controls {Account}: a key that isn't named loses all power over it");
-        return update.All(2).Any() ? default(Done) : TronTransaction.Malformed("it names no owner");
+        return update.All("owner").Any() ? default(Done) : TronTransaction.Malformed("it names no owner");
     }
 
     private Outcome<Done> Permits(byte[] bytes, string role)
@@ -130,18 +144,17 @@ internal sealed class TronEffects(TronTransaction transaction, TokenBook tokens)
             (6, Holds.Bytes),
             (7, Holds.Several),
         ];
-        if (!ProtoMessage.Parse(bytes, "a Tron permission", fields).Is(out var permission, out var refusal))
+        if (!ParseInner(bytes, "a Tron permission", fields).Is(out var permission, out var refusal))
             return refusal;
         if (permission.All(7).Count() is var count && (count == 0 || _effects.Count + count > MostKeys))
             return TronTransaction.Malformed($"a permission has no key, or all have more than {MostKeys}");
-        var operations = permission.Bytes(6) is [_, ..] bits ? $", for the operations {MessageText.ShowData(bits)}" : "";
+        var operations = permission.Bytes(6) is [_, ..] bits ? $", for the operations {OperationsIn(bits)}" : "";
         foreach (var entry in permission.All(7))
         {
-            if (
-                !ProtoMessage.Parse(entry, "a Tron permission's key", (1, Holds.Bytes), (2, Holds.Number)).Is(out var key, out refusal)
-                || !AddressIn(key, 1).Is(out var holder, out refusal)
-            )
+            if (!ParseInner(entry, "a Tron permission's key", (1, Holds.Bytes), (2, Holds.Number)).Is(out var key, out refusal))
                 return refusal;
+            if (TronAddress.From(key.Bytes(1)) is not { } holder)
+                return TronTransaction.Malformed(TronAddress.Fault);
             var heir = TronAddress.Of(holder);
             var text =
                 $"gives {heir} the weight {key.Number(2)} of {permission.Number(4)} needed in {role} permission of {Account}{operations}";
@@ -154,18 +167,27 @@ internal sealed class TronEffects(TronTransaction transaction, TokenBook tokens)
     private Effect Payment(string asset, long amount, EthereumAddress to)
     {
         var payee = TronAddress.Of(to);
-        if (amount > 0 && tokens.Find(Chain, payee) is { } token)
-            Warn($"{payee} is the contract of {token.Symbol}: what is paid there is lost");
+        var loss = amount > 0 ? LossAt(to) : null;
+        if (loss is not null)
+            Warn(loss);
         var text = $"pays {BriefText.Amount((ulong)amount, Chain, asset, tokens)} of {Account} to {payee}";
-        return Of(EffectKind.Transfer, text) with { Asset = asset, Amount = (ulong)amount, Beneficiary = payee };
+        return Of(EffectKind.Transfer, text) with { Asset = asset, Amount = (ulong)amount, Beneficiary = payee, Loss = loss };
     }
 
-    private Effect Of(EffectKind kind, string text) =>
-        new()
-        {
-            Kind = kind,
-            Chain = Chain,
-            Text = text,
-            Source = Account,
-        };
+    private string? LossAt(EthereumAddress to)
+    {
+        var payee = TronAddress.Of(to);
+        if (to.IsZero)
+            return $"{payee} is the zero address: what is paid there is lost";
+        return tokens.Find(Chain, payee) is { } token ? $"{payee} is the contract of {token.Symbol}: what is paid there is lost" : null;
+    }
+
+    // Each bit stands for the type with its number, the lowest bit first.
+    private static string OperationsIn(byte[] bits) =>
+        string.Join(
+            ", ",
+            from number in Enumerable.Range(0, Math.Min(bits.Length, OperationBytes) * 8)
+            where (bits[number / 8] & (1 << (number % 8))) != 0
+            select (TronContractType)number
+        );
 }

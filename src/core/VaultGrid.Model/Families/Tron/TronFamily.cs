@@ -78,6 +78,23 @@ public sealed class TronFamily : SignOnlyFamily
 
     internal override string? SpellingOf(string address) => TronAddress.Parse(address) is null ? null : address;
 
+    internal override string? OperationOf(string name) => Enum.GetNames<TronContractType>().Contains(name) ? name : null;
+
+    // The types that can be a call, and pay tokens, endow a contract, trade, or burn a large fee.
+    internal override bool CanMoveFunds(string contractOrOperation) =>
+        contractOrOperation
+            is nameof(TronContractType.TriggerSmartContract)
+                or nameof(TronContractType.CreateSmartContract)
+                or nameof(TronContractType.TransferAssetContract)
+                or nameof(TronContractType.ShieldedTransferContract)
+                or nameof(TronContractType.ParticipateAssetIssueContract)
+                or nameof(TronContractType.ExchangeCreateContract)
+                or nameof(TronContractType.ExchangeInjectContract)
+                or nameof(TronContractType.ExchangeTransactionContract)
+                or nameof(TronContractType.MarketSellAssetContract)
+                or nameof(TronContractType.AssetIssueContract)
+                or nameof(TronContractType.WitnessCreateContract);
+
     internal override int PrefixLengthOf(string address) => 1;
 
     internal override UInt256? WordOf(string address) =>

@@ -34,11 +34,6 @@ internal static class TronJson
             ? all.EnumerateArray().FirstOrDefault()
             : default;
         var value = Member(Member(contract, "parameter"), "value");
-        var form = read.Type == TronTransaction.Transfer ? TronTransaction.TransferFields : TronTransaction.TriggerFields;
-        var isRead =
-            ProtoMessage.Parse(read.Contract, "", form).Is(out var fields, out _)
-            && read.Type is TronTransaction.Transfer or TronTransaction.Trigger;
-        var payment = isRead ? value : null;
         (string Name, JsonElement? Of, Func<JsonElement, bool> Fits)[] members =
         [
             ("txID", transaction, id => IsBytes(id, Hash256.Sha256(bytes).ToArray())),
@@ -46,15 +41,35 @@ internal static class TronJson
             ("fee_limit", shown, limit => IsNumber(limit, read.FeeLimit)),
             ("data", shown, memo => IsBytes(memo, read.Memo) || memo.ToString() == System.Text.Encoding.UTF8.GetString(read.Memo)),
             ("Permission_id", contract, id => IsNumber(id, read.Permission)),
-            ("owner_address", payment, address => IsAddress(address, fields!.Bytes(1))),
-            ("to_address", payment, address => IsAddress(address, fields!.Bytes(2))),
-            ("contract_address", payment, address => IsAddress(address, fields!.Bytes(2))),
-            ("amount", payment, amount => IsNumber(amount, fields!.Number(3))),
-            ("call_value", payment, amount => IsNumber(amount, fields!.Number(3))),
-            ("data", payment, data => IsBytes(data, fields!.Bytes(4)) || data.ToString().Length + fields!.Bytes(4).Length == 0),
         ];
-        return Array.Find(members, member => Member(member.Of, member.Name) is { } given && !member.Fits(given)).Name;
+        return Array.Find(members, member => Member(member.Of, member.Name) is { } given && !member.Fits(given)).Name
+            ?? (TronContract.Of(read).Is(out var fields, out _) ? Stale(value, fields) : null);
     }
+
+    private static string? Stale(JsonElement? value, TronContract contract) =>
+        contract.Fields.FirstOrDefault(field => Member(value, field.Name) is { } given && !Fits(given, field, contract))?.Name;
+
+    // Nodes take an enumeration by name or by number.
+    private static bool Fits(JsonElement given, TronContract.Field field, TronContract contract)
+    {
+        var (number, bytes) = (contract.Number(field.Name), contract.Bytes(field.Name));
+        return field.Form switch
+        {
+            TronContract.Form.Number => IsNumber(given, number),
+            TronContract.Form.Flag => IsNumber(given, number)
+                || given.ValueKind == (number == 0 ? JsonValueKind.False : JsonValueKind.True),
+            TronContract.Form.Resource => IsNumber(given, number) || given.ToString() == contract.Resource,
+            TronContract.Form.Address => IsAddress(given, bytes),
+            TronContract.Form.Data => IsBytes(given, bytes) || given.ToString().Length + bytes.Length == 0,
+            TronContract.Form.Votes => AreVotes(given, [.. contract.Votes]),
+            _ => true,
+        };
+    }
+
+    private static bool AreVotes(JsonElement given, List<TronContract> votes) =>
+        given.ValueKind == JsonValueKind.Array
+        && given.GetArrayLength() == votes.Count
+        && given.EnumerateArray().Zip(votes).All(pair => Stale(pair.First, pair.Second) is null);
 
     private static bool IsNumber(JsonElement given, long number) =>
         given.ToString() == number.ToString(System.Globalization.CultureInfo.InvariantCulture);

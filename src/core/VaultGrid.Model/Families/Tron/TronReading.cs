@@ -26,6 +26,8 @@ internal static class TronReading
         var effects = new TronEffects(transaction, tokens);
         if (!effects.Read().Is(out var all, out refusal))
             return refusal;
+        if (transaction.Timestamp > 0 && transaction.Expiration - transaction.Timestamp > LongExpiry.Bound.TotalMilliseconds)
+            effects.Warn(LongExpiry.WarningOf(transaction.Expires));
         return new SigningReading
         {
             Parts = [new SigningPart(path, Hash256.Sha256(bytes))],
@@ -47,8 +49,8 @@ internal static class TronReading
         + ForSeveralSigners
         + transaction.Type switch
         {
-            TronTransaction.Trigger => 0,
-            TronTransaction.PermissionUpdate => ForPermissionUpdate,
+            TronContractType.TriggerSmartContract => 0,
+            TronContractType.AccountPermissionUpdateContract => ForPermissionUpdate,
             _ => ForActivation,
         };
 

@@ -7,28 +7,13 @@ namespace VaultGrid.Model.Tron;
 /// <summary>The <c>raw_data</c> of a transaction, with its one contract, which is Tron's word for an operation.</summary>
 internal sealed record TronTransaction
 {
-    /// <summary>The types of contracts that are read.</summary>
-    public const long Transfer = 1,
-        Trigger = 31,
-        PermissionUpdate = 46;
-
     // The largest transaction that nodes take.
     private const int Limit = 500 * 1024;
 
     // With it, raw_data is never 32 bytes, whose SHA-256 would be what Bitcoin signs.
     public static ReadOnlySpan<byte> TypePrefix => "type.googleapis.com/protocol."u8;
 
-    /// <summary>The fields of a transfer: account, payee and amount.</summary>
-    public static (int, Holds)[] TransferFields => [(1, Holds.Bytes), (2, Holds.Bytes), (3, Holds.Number)];
-
-    /// <summary>Of a trigger: account, smart contract, sun, data, and the amount and id of a TRC-10 token.</summary>
-    public static (int, Holds)[] TriggerFields =>
-        [(1, Holds.Bytes), (2, Holds.Bytes), (3, Holds.Number), (4, Holds.Bytes), (5, Holds.Number), (6, Holds.Number)];
-
-    /// <summary>Of a permission update: account, and the owner's, the witness's and the active permissions.</summary>
-    public static (int, Holds)[] UpdateFields => [(1, Holds.Bytes), (2, Holds.Bytes), (3, Holds.Bytes), (4, Holds.Several)];
-
-    public required long Type { get; init; }
+    public required TronContractType Type { get; init; }
 
     /// <summary>The name of that type, such as <c>TransferContract</c>. Nodes refuse one that doesn't fit it.</summary>
     public required string TypeName { get; init; }
@@ -43,6 +28,9 @@ internal sealed record TronTransaction
 
     /// <summary>In milliseconds since 1970.</summary>
     public required long Expiration { get; init; }
+
+    /// <summary>When its builder says that it was built, likewise; 0 where it doesn't say. Nodes don't check it.</summary>
+    public required long Timestamp { get; init; }
 
     public DateTimeOffset Expires =>
         DateTimeOffset.FromUnixTimeSeconds(Math.Min(Expiration / 1000, DateTimeOffset.MaxValue.ToUnixTimeSeconds()));
@@ -86,32 +74,29 @@ internal sealed record TronTransaction
                 .Is(out var parameter, out refusal)
         )
             return refusal;
-        var url = parameter.Bytes(1);
-        var name = url.AsSpan().StartsWith(TypePrefix) ? Encoding.Latin1.GetString(url.AsSpan(TypePrefix.Length)) : "";
-        if (name.Length is 0 or > 64 || !name.All(char.IsAsciiLetterOrDigit) || name != (NameOf(contract.Number(1)) ?? name))
-            return Malformed("the name of its contract's type is none, or is another type's");
         if (contract.Number(1) > int.MaxValue || contract.Number(5) > int.MaxValue)
             return Malformed("its contract's type or permission is too large to encode back the same");
+        var type = (TronContractType)contract.Number(1);
+        var url = parameter.Bytes(1);
+        var name = url.AsSpan().StartsWith(TypePrefix) ? Encoding.Latin1.GetString(url.AsSpan(TypePrefix.Length)) : "";
+        if (name.Length is 0 or > 64 || !name.All(char.IsAsciiLetterOrDigit) || !IsNameOf(type, name))
+            return Malformed("the name of its contract's type is none, or is another type's");
         return new TronTransaction
         {
-            Type = contract.Number(1),
+            Type = type,
             TypeName = name,
             Contract = parameter.Bytes(2),
             Permission = contract.Number(5),
             Memo = raw.Bytes(10),
             Expiration = raw.Number(8),
+            Timestamp = raw.Number(14),
             FeeLimit = raw.Number(18),
         };
     }
 
     public static Refusal Malformed(string why) => new(RefusalCode.TransactionMalformed, $"the Tron transaction can't be read: {why}");
 
-    private static string? NameOf(long type) =>
-        type switch
-        {
-            Transfer => "TransferContract",
-            Trigger => "TriggerSmartContract",
-            PermissionUpdate => "AccountPermissionUpdateContract",
-            _ => null,
-        };
+    // A type that Tron adds later has neither a known number nor a known name.
+    private static bool IsNameOf(TronContractType type, string name) =>
+        Enum.GetName(type) is { } known ? name == known : !Enum.GetNames<TronContractType>().Contains(name);
 }
