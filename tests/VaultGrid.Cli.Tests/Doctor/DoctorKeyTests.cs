@@ -82,6 +82,26 @@ public sealed class DoctorKeyTests(DoctorGrid grid) : DoctorTest(grid)
     }
 
     [Fact]
+    public async Task A_permit_that_undoes_limits_is_told_first_and_named_while_it_is_in_force()
+    {
+        const string Undone = "LIMITS UNDONE: 'permit call by local' lets local pay all";
+        const string Rules = "printf '%s\\n' 'token eip155:1/coin ETH 18' 'permit transfer each 1 ETH by local'";
+        await User.RunAsync($"{Rules} > tight.txt; {Rules} 'permit call by local' > loose.txt");
+        var request = await User.ApprovedAsync(
+            $"vaultgrid key create loose --cluster 2 --quorum 2 {Three} --rules loose.txt --permit \"$C/client.pem\""
+        );
+
+        var shown = await User.RunAsync($"vaultgrid request show {request.Split(' ')[0]}");
+        Assert.Contains(Undone, shown.Output.Split('\n')[1], StringComparison.Ordinal);
+
+        await User.RunAsync($"vaultgrid request execute {request}");
+        await User.FindsAsync("permits", $"warning key 2/loose: {Undone}");
+
+        await User.EnactAsync($"vaultgrid key policy 2/loose --quorum 2 {Three} --rules tight.txt");
+        Assert.Empty((await User.ExamineAsync(DoctorDesk.Only("permits"))).Sites[0].With("warning"));
+    }
+
+    [Fact]
     public async Task Pins_must_be_there_readable_and_current()
     {
         var before = await File.ReadAllTextAsync(User.PathOf("pins.json"), Cancel);

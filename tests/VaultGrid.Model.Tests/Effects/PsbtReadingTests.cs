@@ -294,7 +294,18 @@ public sealed class PsbtReadingTests : IDisposable
         Assert.Equal("writes data that other protocols may act on: 0x6a026869", reading.Effects[1].Text);
         Assert.Null(reading.Effects[3].Beneficiary);
         Assert.StartsWith("0.0005 BTC are destroyed", reading.Warnings[0], StringComparison.Ordinal);
+        Assert.Equal(reading.Warnings[0], Assert.Single(reading.Losses));
         Assert.Contains("293 satoshi", reading.Warnings[^1], StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void An_address_of_zeros_is_a_loss()
+    {
+        var zeros = BitcoinAddress.Parse("1111111111111111111114oLvT2").Value.Script;
+
+        var reading = Read(new PsbtDraft().Spend(_ours, 0, Million).Pay(zeros, 999_000));
+
+        Assert.StartsWith("0.00999 BTC go to an address of zeros", Assert.Single(reading.Losses), StringComparison.Ordinal);
     }
 
     [Fact]

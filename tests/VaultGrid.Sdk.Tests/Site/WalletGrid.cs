@@ -9,6 +9,8 @@ public sealed class WalletGrid : ProcessGrid, IAsyncLifetime
     public const string Treasury = "treasury";
     public const string Usdc = "0x5FbDB2315678afecb367f032d93F642f64180aa3";
 
+    private static readonly string[] EvmTokens = ["eip155:31337/coin ETH 18", $"eip155:31337/{Usdc} USDC 6"];
+
     private IHost? _host;
 
     public BitcoinFaucet Bitcoin { get; } = new();
@@ -37,10 +39,9 @@ public sealed class WalletGrid : ProcessGrid, IAsyncLifetime
     public async Task<WalletAccountStatus> OpenAsync(TlsIdentity? screener = null, TlsIdentity? reviewer = null)
     {
         var name = KeyId.Parse(NewName());
-        string[] tokens = ["eip155:31337/coin ETH 18", $"eip155:31337/{Usdc} USDC 6"];
         var rules = RulesFor(ClientName)
             .Select(rule => screener is null ? rule : $"{rule} screened by {screener.Certificate.Identity.Name}");
-        var policy = Policy(name, SigningAlgorithm.EthereumTransaction, "m/44'/60'/0'/0/*", [.. rules], tokens);
+        var policy = Policy(name, SigningAlgorithm.EthereumTransaction, "m/44'/60'/0'/0/*", [.. rules], EvmTokens);
         if (screener is not null)
             policy = policy with { Permissions = [.. policy.Permissions, KeyGrant.For(screener.Certificate, KeyOperations.Sign)] };
         if (reviewer is not null)
@@ -51,6 +52,15 @@ public sealed class WalletGrid : ProcessGrid, IAsyncLifetime
             };
         await Local.CreateKeyAsync(Cluster, policy, Cancel);
         return await Local.OpenFundedAccountAsync(Cluster, name, Cancel);
+    }
+
+    /// <summary>A new shared key for Ethereum at (3,1), without an account. The rules may name ETH and USDC.</summary>
+    public async Task<KeyId> CreateSharedAsync(params string[] rules)
+    {
+        var name = KeyId.Parse(NewName());
+        var policy = Policy(name, SigningAlgorithm.EthereumTransaction, "m/44/60/0/0/*", rules, EvmTokens);
+        await Local.SharedKeys.GenerateAsync(policy, KeyKind.Ecdsa, Local.SharedKeys.Holders(3, 1), Cancel);
+        return name;
     }
 
     /// <summary>An account with three coins of 1 BTC, of a new key that permits what is approved, and the client's own calls.</summary>
