@@ -3,7 +3,7 @@ using VaultGrid.Model.Effects;
 namespace VaultGrid.Grains.Approvals;
 
 /// <summary>Puts warnings into the answers to own calls, for clients without a decoder. It is advice: only enclaves refuse.</summary>
-internal sealed class OwnCallAnswers(IGrainFactory grains, PolicyView policies)
+internal sealed class OwnCallAnswers(IGrainFactory grains, PolicyView policies, TimeProvider time)
 {
     public static bool IsOwnCall(SignRequest request) => request.Policy == default;
 
@@ -24,7 +24,8 @@ internal sealed class OwnCallAnswers(IGrainFactory grains, PolicyView policies)
             return answer;
         if (refusal is not null)
             return answer with { Refusal = Refused.Of(OwnCallWarnings.AddTo(refusal, reading)) };
-        return reading.Losses is [_, ..] warnings ? answer.Value! with { Warnings = warnings } : answer;
+        var warnings = reading.Losses.AddRange(LongExpiry.Of(reading, time.GetUtcNow()));
+        return warnings.IsEmpty ? answer : answer.Value! with { Warnings = warnings };
     }
 
     private async Task<TokenBook> TokensAsync(SignRequest sign, CancellationToken cancellationToken)

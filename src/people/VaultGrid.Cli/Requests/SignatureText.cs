@@ -12,6 +12,7 @@ namespace VaultGrid.Cli.Requests;
 internal static class SignatureText
 {
     public const string UnverifiedMember = "unverified";
+    public const string WarningsMember = "warnings";
     public const string EthereumMember = "ethereumSignature";
 
     private const string AddressLabel = "address";
@@ -90,7 +91,7 @@ internal static class SignatureText
     public static Report WithWarnings(this Report report, IReadOnlyList<string> warnings)
     {
         if (warnings.Count > 0)
-            report.Json["warnings"] = new System.Text.Json.Nodes.JsonArray([.. warnings]);
+            report.Json[WarningsMember] = new System.Text.Json.Nodes.JsonArray([.. warnings]);
         return report.AddAll(warnings.Select(warning => Field(SummaryLine.WarningLabel, warning)));
     }
 

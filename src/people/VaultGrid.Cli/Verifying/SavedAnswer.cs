@@ -77,7 +77,10 @@ internal sealed class SavedAnswer(string path, JsonObject json)
         );
 
     private bool HasOnly(JsonObject printed) =>
-        json.All(saved => saved.Key == SignatureText.UnverifiedMember || JsonNode.DeepEquals(saved.Value, printed[saved.Key]));
+        json.All(saved =>
+            saved.Key is SignatureText.UnverifiedMember or SignatureText.WarningsMember
+            || JsonNode.DeepEquals(saved.Value, printed[saved.Key])
+        );
 
     private T As<T>(JsonTypeInfo<T> type, JsonNode? member = null)
     {
