@@ -30,7 +30,18 @@ internal sealed partial class GrainWallet
         var filter = new DepositFilter(query.After, query.Limit, query.Reference)
         {
             State = DepositMapping.StateOf(query.State),
-            IsHeld = query.State is DepositStates.Held or DepositStates.Returned ? query.State == DepositStates.Held : null,
+            IsHeld = query.State switch
+            {
+                DepositStates.Held or DepositStates.Blocked or DepositStates.Frozen => true,
+                DepositStates.Returned => false,
+                _ => null,
+            },
+            Hold = query.State switch
+            {
+                DepositStates.Blocked => ScreeningState.Blocked,
+                DepositStates.Frozen => ScreeningState.Frozen,
+                _ => null,
+            },
         };
         if (query.State is not null && !DepositStates.All.Contains(query.State))
             return new Refusal(RefusalCode.PageInvalid, $"state is one of {string.Join(", ", DepositStates.All)}");

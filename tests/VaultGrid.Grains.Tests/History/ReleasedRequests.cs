@@ -20,7 +20,7 @@ internal static class ReleasedRequests
         $"{OlderTables} DROP FUNCTION find_requests, write_requests, write_requests_and_events, number_events; "
         + "DROP TABLE event_outbox, event_feed, webhook, webhook_delivery, webhook_try; "
         + "DROP TABLE screening_case, wallet_watch, wallet_block, wallet_address, wallet_movement, wallet_coin_source, wallet_reconciliation, wallet_sweep, wallet_batch; "
-        + "DROP TABLE wallet_note, wallet_journal, wallet_stranger; "
+        + "DROP TABLE wallet_note, wallet_journal, wallet_stranger, wallet_held, wallet_freeze; "
         + "DROP TABLE wallet_transaction, wallet_request, wallet_payment, wallet_account; DELETE FROM vaultgrid_migration WHERE number >= 9";
 
     /// <summary>Puts a request into grain state, and leaves of its row what is listed.</summary>

@@ -25,6 +25,7 @@ public static class Differences
         ["addresses"] = "listed address",
         ["admins"] = "administrator",
         ["algorithms"] = "algorithm",
+        ["blockedBelow"] = "bound for blocked deposits",
         ["depositScreener"] = "screener of deposits",
         ["descriptors"] = "descriptor",
         ["devices"] = "device",

@@ -145,7 +145,7 @@ public sealed record KeyPolicy
         !Kept.IsEmpty
         || !Lifts.IsEmpty
         || !OwnPasskeys.IsEmpty
-        || Rules is { Reviewers.IsEmpty: false }
+        || Rules is { Reviewers.IsEmpty: false } or { BlockedBelow.IsEmpty: false }
         || Rules?.Rules.Any(rule => rule.NeedsVersion7) is true;
 
     private bool NeedsScreeningVersion => Rules is { Prices.IsEmpty: false } or { Screeners.IsEmpty: false };
@@ -195,6 +195,8 @@ public sealed record KeyPolicy
             writer.AddAll("descriptors", descriptors);
         if (version >= VersionWithScreening && Rules is not null)
             writer.AddAll("prices", Rules.Prices);
+        if (Rules is { BlockedBelow.IsEmpty: false })
+            writer.AddAll(DustBounds.Member, Rules.BlockedBelow);
         if (Rules?.DepositScreener is { } screener)
             writer.Add("depositScreener", (object)screener);
         if (Rules is { Reviewers.IsEmpty: false })

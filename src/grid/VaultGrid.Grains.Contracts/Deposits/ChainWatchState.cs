@@ -149,4 +149,8 @@ public sealed record WatchReport
     /// <summary>What is wrong with the chain's settings, though the watcher goes on.</summary>
     [Id(8)]
     public string? Warning { get; init; }
+
+    /// <summary>What screening keeps from the sweeps of the account that was asked about.</summary>
+    [Id(9)]
+    public ImmutableList<HeldSum>? LeftOut { get; init; }
 }

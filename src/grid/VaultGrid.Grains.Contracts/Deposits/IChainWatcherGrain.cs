@@ -20,7 +20,7 @@ public interface IChainWatcherGrain : IGrainWithStringKey
     [Alias("give-up")]
     Task<Answer<WatchReport>> GiveUpAsync(ulong through, CancellationToken cancellationToken);
 
-    /// <summary>Holds final deposits that lack a clearance under their key's policy, and has them screened.</summary>
+    /// <summary>Holds, blocks or freezes final deposits, as their key's policy and their ledger say.</summary>
     [Alias("hold")]
     Task<Answer<WatchReport>> HoldAsync(ImmutableArray<string> deposits, CancellationToken cancellationToken);
 

@@ -137,6 +137,10 @@ public sealed record Movement
     [Id(30), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public UInt256? BalanceAfter { get; init; }
 
+    /// <summary>Of a deposit that is or was frozen; else null.</summary>
+    [Id(31), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DepositFreeze? Freeze { get; init; }
+
     /// <summary>Who paid a deposit, as far as the chain tells.</summary>
     public IReadOnlyList<string> AllSenders() => Senders?.Where(sender => sender != "").ToList() ?? (Party is null ? [] : [Party]);
 

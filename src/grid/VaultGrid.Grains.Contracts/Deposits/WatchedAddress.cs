@@ -48,4 +48,8 @@ public sealed record DepositFilter([property: Id(0)] string? After, [property: I
     /// </summary>
     [Id(5)]
     public bool? IsHeld { get; init; }
+
+    /// <summary>Of the held ones, only the blocked or the frozen. Null is for all others.</summary>
+    [Id(6)]
+    public ScreeningState? Hold { get; init; }
 }

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using VaultGrid.Crypto.Ethereum;
 
 namespace VaultGrid.Grains;
@@ -69,6 +70,10 @@ public sealed record Sweep
     /// <summary>When it began.</summary>
     [Id(15)]
     public required DateTimeOffset Begun { get; init; }
+
+    /// <summary>What screening kept of its asset at its address, in words; else null.</summary>
+    [Id(16), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? LeftOut { get; init; }
 
     /// <summary>True where it changes no more.</summary>
     public bool HasEnded() => State is SweepState.Final or SweepState.Failed;

@@ -57,9 +57,17 @@ internal sealed class DepositBridgeGrain(BridgeAdmission admission, IDepositStor
                 if (!Paging.Below(filter.After).Is(out var below, out var refusal))
                     return refusal;
                 var (reference, limit) = (filter.Reference, filter.Limit + 1);
+                var hold = filter.Hold ?? ScreeningState.Waiting;
                 var listed = await (
                     filter.IsHeld is { } isHeld
-                        ? store.ListScreenedAsync(account, isHeld, reference, below, limit, cancellationToken)
+                        ? store.ListScreenedAsync(
+                            account,
+                            isHeld ? hold : ScreeningState.Returned,
+                            reference,
+                            below,
+                            limit,
+                            cancellationToken
+                        )
                         : store.ListDepositsAsync(account, filter.State, reference, below, limit, cancellationToken)
                 );
                 return WalletPages.Cut(listed, filter.Limit, deposit => Paging.CursorOf(deposit.Number));
@@ -108,9 +116,17 @@ internal sealed class DepositBridgeGrain(BridgeAdmission admission, IDepositStor
                     found.Address,
                     cancellationToken
                 );
+                var unswept = await store.Held.SumAsync(found.Chain, [HeldPlaces.Unswept(account)], cancellationToken);
                 return answer
                     .ToOutcome()
-                    .Then<WatchReport>(report => report with { FirstBlock = own?.FirstBlock, IsOnlyClaimed = isClaim });
+                    .Then<WatchReport>(report =>
+                        report with
+                        {
+                            FirstBlock = own?.FirstBlock,
+                            IsOnlyClaimed = isClaim,
+                            LeftOut = unswept.SingleOrDefault()?.Sums,
+                        }
+                    );
             },
             cancellationToken
         );

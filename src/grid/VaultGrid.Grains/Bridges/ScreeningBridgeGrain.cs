@@ -1,5 +1,6 @@
 using Orleans.Concurrency;
 using VaultGrid.Grains.Screenings;
+using VaultGrid.Grains.Wallets;
 
 namespace VaultGrid.Grains.Bridges;
 
@@ -33,5 +34,7 @@ internal sealed class ScreeningBridgeGrain(
         );
 
     public Task<Answer<ScreeningCase>> AnswerAsync(Hash256 key, Hash256 sheet, GivenVerdict verdict, CancellationToken cancellationToken) =>
-        admission.RunAsync<ScreeningCase>(Door, async () => await verdicts.TakeAsync(key, sheet, verdict, cancellationToken));
+        admission.RunAsync<ScreeningCase>(Door, async () =>
+            await GrainFactory.NoteFreezeAsync(await verdicts.TakeAsync(key, sheet, verdict, cancellationToken))
+        );
 }

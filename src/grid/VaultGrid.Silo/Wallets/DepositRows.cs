@@ -1,3 +1,4 @@
+using System.Data.Common;
 using Orleans.Storage;
 using VaultGrid.Grains;
 using VaultGrid.Grains.Wallets;
@@ -19,6 +20,13 @@ internal sealed class DepositRows(IGrainStorageSerializer serializer)
             MovementState.Final => "final",
             _ => "lost",
         };
+
+    /// <summary>The column <c>hold</c>: empty unless a deposit in this state keeps only its own amount.</summary>
+    public static string HoldOf(ScreeningState? state) =>
+        state is ScreeningState.Blocked or ScreeningState.Frozen ? state.Value.Name() : "";
+
+    public static T RecordOf<T>(DbDataReader row, IGrainStorageSerializer serializer) =>
+        serializer.Deserialize<T>(new BinaryData(row.GetBlob(0))) ?? throw new InvalidOperationException("A row of the wallet is empty.");
 
     /// <summary>Changes a row only for who has read the version before.</summary>
     public SqlStatement Guard(ChainWatchState state) =>
@@ -131,13 +139,15 @@ internal sealed class DepositRows(IGrainStorageSerializer serializer)
             """
             INSERT INTO wallet_movement
                 (id, chain, account, number, sequence, kind, state, address, reference, asset, block, due, coin, spent_in, span,
-                screening, record)
+                screening, hold, swept, record)
             VALUES
                 (@id, @chain, @account, @number, @sequence, @kind, @state, @address, NULLIF(@reference, ''), @asset, @block,
-                NULLIF(@due, -1), NULLIF(@coin, ''), NULLIF(@spent_in, -1), NULLIF(@span, -1), NULLIF(@screening, ''), @record)
+                NULLIF(@due, -1), NULLIF(@coin, ''), NULLIF(@spent_in, -1), NULLIF(@span, -1), NULLIF(@screening, ''),
+                NULLIF(@hold, ''), @swept, @record)
             ON CONFLICT (id) DO UPDATE SET
                 sequence = excluded.sequence, kind = excluded.kind, state = excluded.state, block = excluded.block, due = excluded.due,
-                spent_in = excluded.spent_in, span = excluded.span, screening = excluded.screening, record = excluded.record
+                spent_in = excluded.spent_in, span = excluded.span, screening = excluded.screening, hold = excluded.hold,
+                swept = excluded.swept, record = excluded.record
             """,
             ("@id", movement.Id),
             ("@chain", movement.Chain),
@@ -155,6 +165,8 @@ internal sealed class DepositRows(IGrainStorageSerializer serializer)
             ("@spent_in", (long?)movement.SpentIn ?? -1),
             ("@span", (long?)movement.Span?.Through ?? -1),
             ("@screening", NameOf(movement.Screening)),
+            ("@hold", HoldOf(movement.Screening?.State)),
+            ("@swept", movement.Freeze is { IsSwept: true }),
             Record(movement)
         );
 

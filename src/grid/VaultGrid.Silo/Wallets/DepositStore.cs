@@ -9,9 +9,9 @@ namespace VaultGrid.Silo.Wallets;
 /// <summary>Watchers, addresses and movements as rows: each is its record, beside the columns that it is found by.</summary>
 internal sealed class DepositStore(ISqlTables tables, IGrainStorageSerializer serializer) : IDepositStore
 {
-    private const string Held = "account = @account AND screening = 'held' AND state <> 'lost'";
-
     private readonly DepositRows _rows = new(serializer);
+
+    public IHeldStore Held { get; } = new HeldStore(tables, serializer);
 
     public Task<bool> CommitAsync(WatchChange change) =>
         tables.TryWriteAsync(_rows.Guard(change.State), [.. _rows.Of(change)], CancellationToken.None);
@@ -190,41 +190,12 @@ internal sealed class DepositStore(ISqlTables tables, IGrainStorageSerializer se
 
     public Task<IReadOnlyList<Movement>> ListScreenedAsync(
         string account,
-        bool isHeld,
+        ScreeningState state,
         string? reference,
         long below,
         int limit,
         CancellationToken cancellationToken
-    ) =>
-        PageAsync(
-            account,
-            MovementState.Final,
-            isHeld ? " AND screening = 'held'" : " AND screening = 'returned'",
-            reference,
-            below,
-            limit,
-            cancellationToken
-        );
-
-    public Task<IReadOnlyList<Movement>> ListUnclearedAsync(string account, string? depositAddress, CancellationToken cancellationToken) =>
-        depositAddress is null
-            ? AllAsync<Movement>(
-                new($"SELECT record FROM wallet_movement WHERE {Held} AND reference IS NULL", ("@account", account)),
-                cancellationToken
-            )
-            : ListUnclearedAtAsync(account, [depositAddress], cancellationToken);
-
-    public Task<IReadOnlyList<Movement>> ListUnclearedAtAsync(
-        string account,
-        IEnumerable<string> addresses,
-        CancellationToken cancellationToken
-    ) =>
-        tables.ByKeysAsync(
-            new($"SELECT record FROM wallet_movement WHERE {Held} AND address IN", ("@account", account)),
-            addresses,
-            RecordOf<Movement>,
-            cancellationToken
-        );
+    ) => PageAsync(account, MovementState.Final, FilterOf(state), reference, below, limit, cancellationToken);
 
     public Task<IReadOnlyList<Movement>> ListChangesAsync(
         string account,
@@ -306,6 +277,12 @@ internal sealed class DepositStore(ISqlTables tables, IGrainStorageSerializer se
         return (await tables.ListAsync(query, row => row.GetBlob(0), cancellationToken)).SingleOrDefault();
     }
 
+    private static string FilterOf(ScreeningState state)
+    {
+        var screening = state == ScreeningState.Returned ? "returned" : "held";
+        return $" AND screening = '{screening}' AND COALESCE(hold, '') = '{DepositRows.HoldOf(state)}'";
+    }
+
     private Task<IReadOnlyList<Movement>> PageAsync(
         string account,
         MovementState? state,
@@ -334,8 +311,7 @@ internal sealed class DepositStore(ISqlTables tables, IGrainStorageSerializer se
         return AllAsync<Movement>(query, cancellationToken);
     }
 
-    private T RecordOf<T>(DbDataReader row) =>
-        serializer.Deserialize<T>(new BinaryData(row.GetBlob(0))) ?? throw new InvalidOperationException("A row of the wallet is empty.");
+    private T RecordOf<T>(DbDataReader row) => DepositRows.RecordOf<T>(row, serializer);
 
     private async Task<IReadOnlyList<T>> AllAsync<T>(SqlStatement query, CancellationToken cancellationToken) =>
         await tables.ListAsync(query, RecordOf<T>, cancellationToken);

@@ -181,5 +181,48 @@ internal sealed class SqliteWalletTables(string file) : SqliteTablesWithFeed(fil
             ) STRICT;
             CREATE INDEX wallet_stranger_by_payee ON wallet_stranger (account, stage, payee);
             """,
+        """
+            ALTER TABLE wallet_watch ADD COLUMN counts INTEGER NOT NULL DEFAULT 0;
+            ALTER TABLE wallet_movement ADD COLUMN hold TEXT;
+            ALTER TABLE wallet_movement ADD COLUMN swept INTEGER NOT NULL DEFAULT 0;
+            ALTER TABLE wallet_movement ADD COLUMN counted TEXT NOT NULL DEFAULT '';
+            ALTER TABLE wallet_movement ADD COLUMN counted_at TEXT NOT NULL DEFAULT '';
+            CREATE INDEX wallet_deposit_miscounted ON wallet_movement (chain, sequence) WHERE counted <> CASE
+                WHEN screening IS NULL OR screening <> 'held' OR state = 'lost' THEN ''
+                WHEN state = 'seen' THEN 'Seen'
+                WHEN hold IS NULL THEN 'Held'
+                WHEN hold = 'blocked' THEN 'Blocked'
+                WHEN swept OR sweep IS NOT NULL OR spent_in IS NOT NULL THEN 'Moved'
+                ELSE 'Frozen'
+            END;
+            CREATE TABLE wallet_held (
+                place TEXT NOT NULL,
+                chain TEXT NOT NULL,
+                record BLOB NOT NULL,
+                PRIMARY KEY (place, chain)
+            ) STRICT;
+            CREATE TABLE wallet_freeze (
+                deposit TEXT PRIMARY KEY,
+                revision INTEGER NOT NULL,
+                record BLOB NOT NULL
+            ) STRICT;
+            DROP INDEX wallet_deposit_screened;
+            DROP INDEX wallet_deposit_queued;
+            DROP INDEX wallet_deposit_by_pile;
+            CREATE INDEX wallet_deposit_screened ON wallet_movement (account, screening, COALESCE(hold, ''), number)
+                WHERE screening IS NOT NULL;
+            CREATE INDEX wallet_deposit_credited ON wallet_movement (account, state, number) WHERE kind = 'deposit' AND screening IS NULL;
+            CREATE INDEX wallet_deposit_keeping ON wallet_movement (account, address, state)
+                WHERE screening = 'held' AND coin IS NULL AND hold IS NULL;
+            CREATE INDEX wallet_deposit_held_in_sweep ON wallet_movement (account, screening, sweep)
+                WHERE screening IS NOT NULL AND sweep IS NOT NULL;
+            CREATE INDEX wallet_deposit_queued ON wallet_movement (account, address, number)
+                WHERE sweep IS NULL AND kind = 'deposit' AND state = 'final' AND reference IS NOT NULL AND spent_in IS NULL
+                    AND screening IS NULL;
+            CREATE INDEX wallet_deposit_by_pile ON wallet_movement (account, asset, pile, address)
+                WHERE sweep IS NULL AND kind = 'deposit' AND state = 'final' AND reference IS NOT NULL AND spent_in IS NULL
+                    AND screening IS NULL;
+            CREATE INDEX screening_case_waiting ON screening_case (key, place) WHERE state = 'waiting';
+            """,
     ];
 }

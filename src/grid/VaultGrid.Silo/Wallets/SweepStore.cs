@@ -9,11 +9,15 @@ namespace VaultGrid.Silo.Wallets;
 /// <summary>Sweeps as rows. A deposit's row names its sweep by number, so the queue is an index of those that name none.</summary>
 internal sealed class SweepStore(ISqlTables tables, IGrainStorageSerializer serializer) : ISweepStore
 {
-    // A held coin stays where it is. A held deposit without a coin of its own keeps its whole address.
+    // A held coin stays. A held deposit without a coin of its own keeps its whole address, unless it is blocked or frozen.
+    // A subquery for one value is a probe for each address, whatever the planner knows.
     private const string Queued = """
         sweep IS NULL AND kind = 'deposit' AND state = 'final' AND reference IS NOT NULL AND spent_in IS NULL AND screening IS NULL
-        AND address NOT IN (
-            SELECT address FROM wallet_movement WHERE account = @account AND screening = 'held' AND state = 'final' AND coin IS NULL)
+        AND (
+            SELECT 1 FROM wallet_movement AS keeping
+            WHERE account = @account AND address = wallet_movement.address AND state = 'final'
+                AND screening = 'held' AND coin IS NULL AND hold IS NULL
+            LIMIT 1) IS NULL
         """;
 
     public Task<bool> AddAsync(Sweep sweep) =>

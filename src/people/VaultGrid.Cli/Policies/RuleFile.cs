@@ -33,6 +33,7 @@ internal static class RuleFile
         var (descriptors, prices) = (new List<Hash256>(), new List<PolicyPrice>());
         var reviewers = new List<string>();
         string? screener = null;
+        var dust = new List<RuleAmount>();
         foreach (var (where, words) in CommentedLines.Of(text, path, RefusalCode.PolicyMalformed))
         {
             var end = words.IndexOf(' ', StringComparison.Ordinal);
@@ -67,6 +68,9 @@ internal static class RuleFile
                             : throw Wrong(where, "a descriptor is SHA-256 of its file: descriptor 0x… ('sha256sum FILE')")
                     );
                     break;
+                case Deposits when rest.StartsWith("blocked", StringComparison.Ordinal):
+                    dust.Add(BoundOf(rest) ?? throw Wrong(where, "each token has a line like this: deposits blocked below 0.001 ETH"));
+                    break;
                 case Deposits:
                     screener =
                         screener is null && rest.Split(' ', StringSplitOptions.RemoveEmptyEntries) is ["screened", "by", var name]
@@ -83,6 +87,7 @@ internal static class RuleFile
             .CreateWithPrices(rules, tokens, addresses, groups, descriptors, prices)
             .Then(all => all.WithDepositScreener(screener))
             .Then(all => all.WithReviewers(reviewers))
+            .Then(all => all.WithBlockedBelow(dust))
             .OrEnd(path);
     }
 
@@ -104,10 +109,18 @@ internal static class RuleFile
             text.Append($"{Deposits} screened by {screener}\n");
         if (!rules.Reviewers.IsEmpty)
             text.Append($"{Cases} reviewed by {string.Join(", ", rules.Reviewers)}\n");
+        foreach (var bound in rules.BlockedBelow)
+            text.Append($"{Deposits} blocked below {bound}\n");
         foreach (var rule in rules.Rules)
             text.Append($"{rule}\n");
         return text.ToString();
     }
+
+    private static RuleAmount? BoundOf(string clause) =>
+        clause.Split(' ', StringSplitOptions.RemoveEmptyEntries) is ["blocked", "below", var number, var symbol]
+        && RuleAmount.TryParse($"{number} {symbol}", out var bound)
+            ? bound
+            : null;
 
     private static CommandEndedException Wrong(string where, string what) =>
         CommandEndedException.Refused(new Refusal(RefusalCode.PolicyMalformed, $"{where}: {what}"));

@@ -54,7 +54,7 @@ internal sealed class WalletCollectCommand()
                 : Sweeper.OpenAsync(run.Grid, run.Identity, run.Get(_account), run.Cancellation)
         ).OrEnd();
         if (!run.Get(_follow))
-            return SweepText.Report(await sweeper.SweepAsync(order, run.Cancellation).OrEnd());
+            return SweepText.Report(await sweeper.SweepAsync(order, run.Cancellation).OrEnd(), await LeftOutAsync(run));
 
         try
         {
@@ -73,8 +73,12 @@ internal sealed class WalletCollectCommand()
             ? new SweepThreshold(asset, amount)
             : throw CommandEndedException.Usage("--threshold is an amount and its asset in quotes, such as '100 USDC'");
 
+    // The pass has been made, whether or not this is answered.
+    private async Task<IReadOnlyList<HeldAmount>> LeftOutAsync(Invocation run) =>
+        (await run.Grid.Wallet.GetWatchAsync(run.Get(_account), run.Cancellation)).Is(out var watch, out _) ? watch.LeftOut ?? [] : [];
+
     // Says each thing once. Outages and high fees pass; any other refusal is a mistake in the order.
-    private static async Task FollowAsync(Invocation run, Sweeper sweeper, SweepOrder order)
+    private async Task FollowAsync(Invocation run, Sweeper sweeper, SweepOrder order)
     {
         for (HashSet<string> said = []; ; await Task.Delay(Pause, run.Cancellation))
         {
@@ -85,6 +89,7 @@ internal sealed class WalletCollectCommand()
             List<string> lines = passed.Is(out var sweeps, out var refusal)
                 ? [.. sweeps.Select(sweep => string.Join("  ", SweepText.Cells(sweep)))]
                 : [$"waits: {refusal.Detail}"];
+            lines.AddRange((await LeftOutAsync(run)).Select(held => $"left out: {SweepText.Words(held)}"));
             foreach (var line in lines.Where(line => !said.Contains(line)))
                 run.Screen.Progress(line);
             (said, order) = ([.. lines], order with { Retry = null });

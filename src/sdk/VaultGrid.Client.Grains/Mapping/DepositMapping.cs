@@ -73,6 +73,16 @@ internal static class DepositMapping
             Alarm = report.State?.Alarm,
             IsOnlyClaimed = report.IsOnlyClaimed ? true : null,
             Warning = report.Warning,
+            LeftOut = report.LeftOut is [_, ..] sums ? [.. sums.OrderBy(sum => sum.Kind).Select(ToStatus)] : null,
+        };
+
+    private static HeldAmount ToStatus(HeldSum sum) =>
+        new()
+        {
+            State = sum.Kind.ToString().ToLowerInvariant(),
+            Asset = sum.Asset.Symbol,
+            Amount = EtherAmount.Scale(sum.Amount, sum.Asset.Decimals),
+            Deposits = sum.Deposits,
         };
 
     private static string NameOf(Movement deposit) =>

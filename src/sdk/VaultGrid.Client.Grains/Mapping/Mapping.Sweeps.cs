@@ -31,6 +31,7 @@ internal static partial class Mapping
             TopUp = topUp is null ? null : ToStatus(topUp),
             Transfer = transfer is null ? null : ToStatus(transfer),
             Clearances = report.Clearances?.ConvertAll(ScreeningMapping.ToStatus),
+            LeftOut = sweep.LeftOut,
             Begun = sweep.Begun,
         };
     }

@@ -21,6 +21,15 @@ public static class EventTypes
     /// <summary>An approved payment has paid a refused deposit back.</summary>
     public const string DepositReturned = "deposit.returned";
 
+    /// <summary>A refused deposit is left where it is. Don't credit it.</summary>
+    public const string DepositBlocked = "deposit.blocked";
+
+    /// <summary>A deposit that was final is held again. Lock its credit.</summary>
+    public const string DepositFrozen = "deposit.frozen";
+
+    /// <summary>A frozen deposit is free again. Unlock its credit, and don't credit it again.</summary>
+    public const string DepositUnfrozen = "deposit.unfrozen";
+
     /// <summary>A payment's screeners have cleared it. A caller who signs it repeats the order now.</summary>
     public const string PaymentCleared = "payment.cleared";
 
@@ -135,6 +144,9 @@ public static class EventTypes
         DepositHeld,
         DepositRefused,
         DepositReturned,
+        DepositBlocked,
+        DepositFrozen,
+        DepositUnfrozen,
         PaymentCleared,
         PaymentUnsigned,
         PaymentSigned,

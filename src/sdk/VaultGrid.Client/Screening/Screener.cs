@@ -68,36 +68,28 @@ public sealed class Screener
         ArgumentNullException.ThrowIfNull(judge);
         ArgumentNullException.ThrowIfNull(onTrouble);
         using var room = new SemaphoreSlim(AtOnce);
-        var begun = new Dictionary<Hash256, Task>();
+        var begun = new Dictionary<Hash256, Task<bool>>();
+        var waiting = new WaitingCases(ListAsync, Time);
         try
         {
             while (true)
             {
                 // Before the listing, which may still have a sheet whose verdict is on its way.
-                begun = begun.Where(one => !one.Value.IsCompleted).ToDictionary();
-                var pause = Poll;
-                await foreach (var listed in Listing.PagesAsync(ListAsync, new ScreeningQuery()).ConfigureAwait(false))
-                {
-                    if (!listed.Is(out var page, out var refusal))
-                    {
-                        onTrouble(refusal);
-                        pause = Pause;
-                        break;
-                    }
-
-                    foreach (var status in page.Items.Where(status => IsAsked(status) && !begun.ContainsKey(status.Id)))
-                        begun[status.Id] = Task.Run(
-                            () => AnswerAsync(status, judge, onTrouble, room, cancellationToken),
-                            cancellationToken
-                        );
-                }
-
-                await Task.Delay(pause, Time, cancellationToken).ConfigureAwait(false);
+                var ended = begun.Where(one => one.Value.IsCompleted).ToList();
+                waiting.Forget([
+                    .. ended.Where(one => one.Value is { IsCompletedSuccessfully: true, Result: true }).Select(one => one.Key),
+                ]);
+                begun = begun.Except(ended).ToDictionary();
+                if (!(await waiting.ListAsync().ConfigureAwait(false)).Is(out var cases, out var refusal))
+                    onTrouble(refusal);
+                foreach (var status in (cases ?? []).Where(status => IsAsked(status) && !begun.ContainsKey(status.Id)))
+                    begun[status.Id] = Task.Run(() => AnswerAsync(status, judge, onTrouble, room, cancellationToken), cancellationToken);
+                await Task.Delay(refusal is null ? Poll : Pause, Time, cancellationToken).ConfigureAwait(false);
             }
         }
         finally
         {
-            await Task.WhenAll(begun.Values).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await Task.WhenAll(begun.Values.AsEnumerable<Task>()).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
 
         Task<Outcome<Page<ScreeningStatus>>> ListAsync(ScreeningQuery query) =>
@@ -126,7 +118,7 @@ public sealed class Screener
             && status.Verdicts.All(verdict => verdict.By != $"client/{name}");
     }
 
-    private async Task AnswerAsync(
+    private async Task<bool> AnswerAsync(
         ScreeningStatus status,
         Func<ScreeningItem, CancellationToken, Task<ScreeningAnswer>> judge,
         Action<Refusal> onTrouble,
@@ -142,8 +134,10 @@ public sealed class Screener
                     Detail = $"no verdict on {status.Payment ?? status.Deposit?.Id ?? status.Id.ToString()}: {refusal.Detail}",
                 }
             );
-        if (answered is not { Refusal: null, Value: true })
-            await Task.Delay(Pause, Time, cancellationToken).ConfigureAwait(false);
+        if (answered is { Refusal: null, Value: true })
+            return true;
+        await Task.Delay(Pause, Time, cancellationToken).ConfigureAwait(false);
+        return false;
 
         async Task<Outcome<bool>> ReadAsync()
         {

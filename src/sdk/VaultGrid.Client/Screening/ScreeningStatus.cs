@@ -39,6 +39,9 @@ public sealed record ScreeningStatus
     /// <summary>The account that orders a refused deposit's return.</summary>
     public string? Payer { get; init; }
 
+    /// <summary>As <c>after</c>, it lists the cases that were asked later, and it sorts before theirs. Older grids leave it out.</summary>
+    public string? Cursor { get; init; }
+
     /// <summary>Since when its screeners are asked.</summary>
     public required DateTimeOffset Asked { get; init; }
 

@@ -48,6 +48,7 @@ public static class PolicySummary
                 lines.Add(new SummaryLine("deposits", $"held until {screener} has cleared them"));
             if (!rules.Reviewers.IsEmpty)
                 lines.Add(new SummaryLine("cases", $"{string.Join(" or ", rules.Reviewers)} may decide in any screener's place"));
+            lines.AddRange(rules.BlockedBelow.Select(bound => new SummaryLine("refused deposits", $"blocked below {bound}")));
             lines.AddRange(rules.Tokens.Select(token => new SummaryLine("token", token.ToString())));
             lines.AddRange(rules.Prices.Select(price => new SummaryLine("price", price.ToString())));
             lines.AddRange(

@@ -9,7 +9,7 @@ internal sealed record DepositRow(DepositStatus Deposit, DateTimeOffset Booked, 
     // Not "final", which programs take for a payment that was paid.
     public string State =>
         Reverses ? "lost"
-        : Deposit.State is DepositStates.Held or DepositStates.Returned ? Deposit.State
+        : Deposit.State is DepositStates.Held or DepositStates.Returned or DepositStates.Blocked or DepositStates.Frozen ? Deposit.State
         : "deposit";
 
     /// <summary>A deposit's lines, newest first. One that has never been final has none.</summary>

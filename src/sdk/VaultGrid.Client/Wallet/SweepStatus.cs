@@ -43,6 +43,9 @@ public sealed record SweepStatus
     /// <summary>The screenings of its deposits, while its transfer waits for a signature. The sweeper verifies them.</summary>
     public IReadOnlyList<ScreeningStatus>? Clearances { get; init; }
 
+    /// <summary>How much of its asset stays at its address because screening holds it, for people. Left out where nothing does.</summary>
+    public string? LeftOut { get; init; }
+
     /// <summary>When it began.</summary>
     public required DateTimeOffset Begun { get; init; }
 }

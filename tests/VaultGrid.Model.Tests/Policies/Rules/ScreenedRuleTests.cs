@@ -43,6 +43,31 @@ public sealed class ScreenedRuleTests
         Assert.Contains(why, PolicyRule.Understand(rule).Refusal?.Detail, StringComparison.Ordinal);
 
     [Fact]
+    public void Bound_for_dust_is_exclusive_is_of_one_token_and_outlasts_other_changes()
+    {
+        var written = Blocking("\"0.000000000000001 ETH\"");
+        var policy = Read(written).Value;
+        var rules = policy.Rules!.With([], []).Value.WithDepositScreener("screen").Value;
+
+        Assert.Equal(written, Encoding.UTF8.GetString((policy with { Rules = rules }).ToUtf8()));
+        Assert.True(rules.Blocks("eip155:1", "coin", 999));
+        Assert.False(rules.Blocks("eip155:1", "coin", 1000));
+        Assert.False(rules.Blocks("eip155:10", "coin", 1));
+        Assert.NotNull(Read(written.Replace("\"v\":7", "\"v\":6", StringComparison.Ordinal)).Refusal);
+        Assert.NotNull(Read(written.Replace("\"depositScreener\":\"screen\",", "", StringComparison.Ordinal)).Refusal);
+    }
+
+    [Theory]
+    [InlineData("")]
+    [InlineData("\"0 ETH\"")]
+    [InlineData("\"1.0 ETH\"")]
+    [InlineData("\"1 BTC\"")]
+    [InlineData("\"0.0000000000000000001 ETH\"")]
+    [InlineData("\"1 ETH\",\"2 ETH\"")]
+    public void Bounds_for_dust_that_are_not_valid_are_refused(string bounds) =>
+        Assert.Equal(RefusalCode.PolicyMalformed, Read(Blocking(bounds)).Refusal?.Code);
+
+    [Fact]
     public void Screener_with_the_key_of_its_caller_is_refused()
     {
         var policy = Of(Screened) with { Permissions = [Caller, Screener with { Key = Caller.Key }] };
@@ -76,6 +101,11 @@ public sealed class ScreenedRuleTests
         Assert.IsType<RuleVerdict.Unscreened>(policy.Decide(Reading(Pay(1)), People(1, 2)));
         Assert.IsType<RuleVerdict.Admitted>(policy.Decide(Reading(Pay(1)), People(1, 2, 3, 4)));
     }
+
+    private static string Blocking(string bounds) =>
+        Frozen
+            .Replace("\"depositScreener", $"\"blockedBelow\":[{bounds}],\"depositScreener", StringComparison.Ordinal)
+            .Replace("[],\"v\":6", "[\"eip155:1/coin ETH 18\"],\"v\":7", StringComparison.Ordinal);
 
     private static Outcome<KeyPolicy> Read(string policy) => KeyPolicy.Parse(Encoding.UTF8.GetBytes(policy));
 }

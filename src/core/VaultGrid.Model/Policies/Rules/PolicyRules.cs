@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Diagnostics.CodeAnalysis;
+using VaultGrid.Crypto.Ethereum;
 using VaultGrid.Model.Certificates;
 using VaultGrid.Model.Effects;
 using VaultGrid.Model.Json;
@@ -76,6 +77,9 @@ public sealed class PolicyRules
 
     /// <summary>The client, by name, who must clear each deposit of the key's accounts. Enclaves don't read it.</summary>
     public string? DepositScreener { get; }
+
+    /// <summary>Refused deposits below these amounts are blocked at once. In ordinal order, and at most one for each token.</summary>
+    public ImmutableArray<RuleAmount> BlockedBelow { get; private set; } = [];
 
     /// <summary>The clients who screen payments or deposits, by name, in ordinal order.</summary>
     public ImmutableArray<string> Screeners { get; }
@@ -164,7 +168,10 @@ public sealed class PolicyRules
     public Outcome<PolicyRules> WithDepositScreener(string? name) =>
         name is not null && CertificateIdentity.Client(name).Refusal is not null
             ? new Refusal(RefusalCode.PolicyMalformed, "a screener is named as in its certificate: screen for vaultgrid://client/screen")
-            : new PolicyRules(Rules, Tokens, Addresses, Groups, Descriptors, Prices, name, Lookups).WithReviewers(Reviewers);
+            : new PolicyRules(Rules, Tokens, Addresses, Groups, Descriptors, Prices, name, Lookups)
+            {
+                BlockedBelow = name is null ? [] : BlockedBelow,
+            }.WithReviewers(Reviewers);
 
     /// <summary>The same rules with these <see cref="Reviewers"/>; <c>policy.malformed</c> where nothing is screened.</summary>
     public Outcome<PolicyRules> WithReviewers(IEnumerable<string> names)
@@ -178,7 +185,20 @@ public sealed class PolicyRules
     public Outcome<PolicyRules> With(IEnumerable<NamedAddress> addresses, IEnumerable<PolicyPrice> prices) =>
         CreateWithPrices(Rules, Tokens, addresses, Groups, Descriptors, prices)
             .Then(all => all.WithDepositScreener(DepositScreener))
-            .Then(all => all.WithReviewers(Reviewers));
+            .Then(all => all.WithReviewers(Reviewers))
+            .Then(all => all.WithBlockedBelow(BlockedBelow));
+
+    /// <summary>The same rules with these <see cref="BlockedBelow"/>; <c>policy.malformed</c> where one is no amount of a token.</summary>
+    public Outcome<PolicyRules> WithBlockedBelow(IEnumerable<RuleAmount> bounds)
+    {
+        var copy = (PolicyRules)MemberwiseClone();
+        copy.BlockedBelow = Ordered(bounds);
+        return DustBounds.Fault(copy) is { } fault ? new Refusal(RefusalCode.PolicyMalformed, fault) : copy;
+    }
+
+    /// <summary>True where a refused deposit of so many smallest units is blocked. The asset is as in <see cref="Effect.Asset"/>.</summary>
+    public bool Blocks(string chain, string asset, UInt256 amount) =>
+        BlockedBelow.Any(bound => bound.Symbol == Lookups.SymbolOf(chain, asset) && amount < Lookups.Count(bound));
 
     /// <summary>How many decimals an amount in a rule has: those of a token, or of the money. Null for any other symbol.</summary>
     public int? DecimalsOf(string symbol) => Lookups.DecimalsOf(symbol);
@@ -206,11 +226,13 @@ public sealed class PolicyRules
         var prices = isNewest ? reader.All<PolicyPrice>("prices", PolicyPrice.TryParse, NameLimit) : [];
         var screener = isNewest && reader.Has("depositScreener") ? reader.Text("depositScreener") : null;
         var reviewers = ReviewerList.Take(reader);
+        var dust = DustBounds.Take(reader);
         if (reader.Failed)
             return null;
         var read = CreateWithPrices(rules, tokens, addresses, groups, descriptors, prices);
         if (screener is not null)
             read = read.Then(all => all.WithDepositScreener(screener));
+        read = read.Then(all => all.WithBlockedBelow(dust));
         if (!read.Then(all => all.WithReviewers(reviewers)).Is(out var made, out var refused))
         {
             reader.Fail(refused.Detail);

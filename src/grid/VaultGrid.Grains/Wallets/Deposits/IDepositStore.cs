@@ -3,6 +3,9 @@ namespace VaultGrid.Grains.Wallets;
 /// <summary>Watched addresses, their movements, and how far each chain's watcher has come.</summary>
 public interface IDepositStore
 {
+    /// <summary>What screening holds of the deposits.</summary>
+    IHeldStore Held { get; }
+
     /// <summary>Stores a watcher's step, all or nothing. False where the stored version is not the one before.</summary>
     Task<bool> CommitAsync(WatchChange change);
 
@@ -82,21 +85,15 @@ public interface IDepositStore
         CancellationToken cancellationToken
     );
 
-    /// <summary>The same for the final deposits that screening holds, or else for those that were returned.</summary>
+    /// <summary>The same for the final deposits that are returned, blocked or frozen. Waiting and refused ones come together.</summary>
     Task<IReadOnlyList<Movement>> ListScreenedAsync(
         string account,
-        bool isHeld,
+        ScreeningState state,
         string? reference,
         long below,
         int limit,
         CancellationToken cancellationToken
     );
-
-    /// <summary>The seen and final deposits that no screener has cleared: on one deposit address, or else on the account's own.</summary>
-    Task<IReadOnlyList<Movement>> ListUnclearedAsync(string account, string? depositAddress, CancellationToken cancellationToken);
-
-    /// <summary>The same on any of these addresses.</summary>
-    Task<IReadOnlyList<Movement>> ListUnclearedAtAsync(string account, IEnumerable<string> addresses, CancellationToken cancellationToken);
 
     /// <summary>An account's movements in the order of their last changes.</summary>
     Task<IReadOnlyList<Movement>> ListChangesAsync(string account, long afterSequence, int limit, CancellationToken cancellationToken);

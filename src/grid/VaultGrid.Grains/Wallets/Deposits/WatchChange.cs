@@ -75,7 +75,9 @@ public sealed class WatchChange(ChainWatchState before, DateTimeOffset now)
         var screened = Amend(deposit with { Changed = now, IsUncredited = isCleared ? null : deposit.IsUncredited });
 
         // One that was held only after it had been credited must not be credited again.
-        return isCleared && deposit.IsUncredited is null ? screened : Announce(screened);
+        if (!isCleared || deposit.IsUncredited is true)
+            Announce(screened);
+        return isCleared && deposit.Freeze is not null ? Announce(Amend(screened), "deposit.unfrozen") : screened;
     }
 
     /// <summary>Stores a deposit's case as it is now.</summary>
@@ -140,18 +142,20 @@ public sealed class WatchChange(ChainWatchState before, DateTimeOffset now)
         _events.Add(NewEvent.AlarmRaised(account, State.Version, now, new(BalanceAlarm, detail) { Chain = State.Chain }));
 
     // Programs credit on deposit.final, so a held deposit has that only once it is cleared.
-    private Movement Announce(Movement movement)
+    private Movement Announce(Movement movement, string? type = null)
     {
         if (movement is not { Kind: MovementKind.Deposit, IsHeld: null, IsOnlyClaimed: null })
             return movement;
 
-        var type = (movement.State, movement.Screening?.State) switch
+        type ??= (movement.State, movement.Screening?.State) switch
         {
             (MovementState.Seen, _) => "deposit.seen",
             (MovementState.Lost, _) => "deposit.lost",
             (_, ScreeningState.Waiting) => "deposit.held",
             (_, ScreeningState.Refused) => "deposit.refused",
             (_, ScreeningState.Returned) => "deposit.returned",
+            (_, ScreeningState.Blocked) => "deposit.blocked",
+            (_, ScreeningState.Frozen) => "deposit.frozen",
             _ => FinalEvent,
         };
         var onceFor = type == FinalEvent ? movement.Id : null;

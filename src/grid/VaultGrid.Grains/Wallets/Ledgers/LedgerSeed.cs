@@ -11,6 +11,10 @@ internal sealed class LedgerSeed(IWalletStore store, IDepositStore deposits)
     {
         await foreach (var note in PaymentsAsync(account))
             yield return note;
+        foreach (
+            var frozen in await deposits.ListScreenedAsync(account.Name, ScreeningState.Frozen, null, long.MaxValue, int.MaxValue, Never)
+        )
+            yield return new FreezeNote { Account = account.Name, Deposit = frozen };
         for (
             var after = "";
             await deposits.ListAddressesAsync(account.Name, after, Page, Never) is [.., var last] page;

@@ -4,7 +4,8 @@ namespace VaultGrid.Grains.Wallets;
 internal sealed class NoteCheck(IWalletStore store, IDepositStore deposits, AccountLedger row)
 {
     /// <summary>True where what a note tells of is stored in the account's own commits, and so goes back only with its row.</summary>
-    public static bool IsInRow(WalletNote note, WalletAccount account) => note is not AddressNote && note.Account == account.Name;
+    public static bool IsInRow(WalletNote note, WalletAccount account) =>
+        note is not (AddressNote or FreezeNote) && note.Account == account.Name;
 
     /// <summary>True where the database still says what the notes say, and can't lose that without losing the draft.</summary>
     public async Task<bool> StandAsync(List<WalletNote> notes, LedgerDraft draft)
@@ -22,6 +23,9 @@ internal sealed class NoteCheck(IWalletStore store, IDepositStore deposits, Acco
         var addresses = notes.OfType<AddressNote>().ToList();
         var issued = await deposits.FindIssuedAsync(row.Account.Name, addresses.Select(note => note.Reference), CancellationToken.None);
         if (addresses.ExceptBy(issued.Select(AddressIssuer.NoteOf).Select(PlaceOf), PlaceOf).Any())
+            return false;
+
+        if ((await deposits.ForgottenFreezesAsync(notes)).Count > 0)
             return false;
 
         // What was read from the database and not from memory counts only if that is still the draft's.

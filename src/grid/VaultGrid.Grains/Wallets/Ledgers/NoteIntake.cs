@@ -28,11 +28,13 @@ internal sealed class NoteIntake(
             if (!await row.SaveAsync(draft))
                 return LedgerWords.Overtaken;
             var before = draft.State.Refilled;
+            var freezes = await deposits.ForgottenFreezesAsync(isInRow[false]);
             var refusal = await TakeAddressesAsync([.. isInRow[false].OfType<AddressNote>()], draft)
-                ?? await TakeSweepsAsync(isInRow[false], draft);
+                ?? await TakeSweepsAsync(isInRow[false], draft)
+                ?? await grains.RestoreFreezesAsync(deposits, freezes);
             if (refusal is not null && (refusal.Code.IsRetriable() || !acceptsLacks))
                 return Unavailable(refusal);
-            isSafe = draft.State.Refilled == before;
+            isSafe = draft.State.Refilled == before && (freezes.Count == 0 || refusal is not null);
         }
 
         return row.Has(draft) ? null : LedgerWords.Overtaken;

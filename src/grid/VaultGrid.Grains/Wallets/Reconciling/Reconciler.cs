@@ -73,15 +73,14 @@ internal sealed class Reconciler(
         );
         if (books.Unsettled is { } payment)
             return current with { Detail = $"waits until the wallet has recorded the end of payment {payment.Id}" };
-        var screened = await deposits.ListScreenedAsync(account.Name, isHeld: true, null, long.MaxValue, int.MaxValue, cancellationToken);
-        var uncleared = new HeldDeposits([.. screened.Where(deposit => deposit.Block.Number <= through)], through);
+        var uncleared = await UnclearedAsync(through, cancellationToken);
         ImmutableArray<AssetAccounting> assets =
         [
             .. holdings.Assets.Select(held =>
-                books.Close(held, OpeningOf(held.Asset, carried), SurplusOf(held.Asset, holdings)) with
-                {
-                    Held = uncleared.Of(held.Asset.Contract) is { IsZero: false } sum ? sum : default(UInt256?),
-                }
+                WithHeld(
+                    books.Close(held, OpeningOf(held.Asset, carried), SurplusOf(held.Asset, holdings)),
+                    uncleared[held.Asset.Contract].Total()
+                )
             ),
         ];
         var robbed = assets
@@ -95,6 +94,25 @@ internal sealed class Reconciler(
             Holdings = holdings with { Differences = (holdings.Differences ?? []).AddRange(robbed) is [_, ..] named ? named : null },
             Assets = assets,
         };
+    }
+
+    // By contract. The sums have no blocks, so this reads the deposits themselves.
+    private async Task<ILookup<string?, UInt256>> UnclearedAsync(ulong through, CancellationToken cancellationToken)
+    {
+        var held = new List<Movement>();
+        foreach (var state in new[] { ScreeningState.Waiting, ScreeningState.Blocked, ScreeningState.Frozen })
+            held.AddRange(await deposits.ListScreenedAsync(account.Name, state, null, long.MaxValue, int.MaxValue, cancellationToken));
+        return held.Where(deposit => deposit.Block.Number <= through && !HasLeft(deposit))
+            .ToLookup(deposit => deposit.Asset.Contract, deposit => deposit.Amount);
+
+        bool HasLeft(Movement deposit) => deposit.Freeze is { IsSwept: true, SweptTo: { } payee } && payee != account.Address;
+    }
+
+    // A deposit may have been paid out before it was frozen.
+    private static AssetAccounting WithHeld(AssetAccounting figures, UInt256 uncleared)
+    {
+        var held = uncleared < figures.Closing ? uncleared : figures.Closing;
+        return held.IsZero ? figures : figures with { Held = held };
     }
 
     private static UInt256? OpeningOf(AssetUnit asset, List<AssetAccounting> carried) =>

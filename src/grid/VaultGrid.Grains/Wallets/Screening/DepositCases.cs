@@ -13,6 +13,18 @@ internal static class DepositCases
             Screening = new Screening(SheetOf(deposit, key.Key).Hash(), [key.Policy.Rules!.DepositScreener!], now).After(deposit.Screening),
         };
 
+    /// <summary>True for a refused deposit that the rules block without anybody's word.</summary>
+    public static bool IsRefusedDust(this Movement deposit, KeyPolicy policy) =>
+        deposit.Screening?.State == ScreeningState.Refused
+        && policy.Rules?.Blocks(deposit.Chain, deposit.Asset.Contract ?? Effect.Coin, deposit.Amount) is true;
+
+    /// <summary>The deposit with its screening in another state.</summary>
+    public static Movement In(this Movement deposit, ScreeningState state) =>
+        deposit with
+        {
+            Screening = deposit.Screening! with { State = state },
+        };
+
     /// <summary>The case of a deposit that has a screening.</summary>
     public static ScreeningCase CaseOf(this Movement deposit, WalletAccount account) =>
         new()

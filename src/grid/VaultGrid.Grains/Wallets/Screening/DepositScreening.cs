@@ -30,23 +30,39 @@ internal sealed class DepositScreening(IDepositStore store, IWalletStore account
         if (state == MovementState.Seen)
             return change.Move(deposit, state);
 
-        // After a restore of the database, its return may be known before it is.
+        // After a restore of the database, its freeze or its return may be known before it is.
         deposit = change.Move(deposit with { IsUncredited = true }, state);
+        if (await store.Held.FindNotedAsync([deposit.Id], cancellationToken) is [var noted])
+            deposit = change.Screen(deposit.As(noted));
         return await IsReturnedAsync(deposit, by: null, cancellationToken)
             ? await ReturnedAsync(change, deposit, cancellationToken)
             : await ListAsync(change, deposit, cancellationToken);
     }
 
-    /// <summary>Holds final deposits again whose clearances don't count under their key's policy, or that never had one.</summary>
+    /// <summary>
+    /// Brings final deposits in line with their ledger and their key's policy: restores forgotten freezes, blocks refused dust, and holds
+    /// those whose clearances don't count, or that never had one.
+    /// </summary>
     public async Task<Refusal?> HoldAsync(WatchChange change, IEnumerable<string> deposits, CancellationToken cancellationToken)
     {
-        foreach (var ofAccount in (await store.FindMovementsAsync(deposits, cancellationToken)).GroupBy(deposit => deposit.Account))
+        var final = (await store.FindMovementsAsync(deposits, cancellationToken))
+            .Where(deposit => deposit.State == MovementState.Final)
+            .ToDictionary(deposit => deposit.Id);
+        foreach (var noted in await store.Held.FindNotedAsync(final.Keys, cancellationToken))
+        {
+            if (noted.Supersedes(final[noted.Id]) && final.Remove(noted.Id, out var behind))
+                await ListAsync(change, change.Screen(behind.As(noted)), cancellationToken);
+        }
+
+        foreach (var ofAccount in final.Values.GroupBy(deposit => deposit.Account))
         {
             if (await keys.ReadAsync(ofAccount.Key, cancellationToken) is { } unread)
                 return unread;
             if (keys.KeyOf(ofAccount.Key) is not { } key)
                 continue;
-            foreach (var deposit in ofAccount.Where(deposit => deposit.State == MovementState.Final && NeedsHold(deposit, key.Policy)))
+            foreach (var dust in ofAccount.Where(deposit => deposit.IsRefusedDust(key.Policy)))
+                await ListAsync(change, change.Screen(dust.In(ScreeningState.Blocked)), cancellationToken);
+            foreach (var deposit in ofAccount.Where(deposit => NeedsHold(deposit, key.Policy)))
                 await ListAsync(change, change.Screen(await HeldAsync(deposit, key, change.Now, cancellationToken)), cancellationToken);
         }
 
@@ -79,7 +95,7 @@ internal sealed class DepositScreening(IDepositStore store, IWalletStore account
         if (keys.KeyOf(deposit.Account) is not { } key)
             return unread ?? new Refusal(RefusalCode.KeyUnknown, $"the key of '{deposit.Account}' is gone");
         var next = screening.With(verdict, key.Policy);
-        if (next.State == ScreeningState.Released && await UnderWayAsync(deposit, cancellationToken) is { } returning)
+        if (!next.Holds() && screening.State != ScreeningState.Waiting && await UnderWayAsync(deposit, cancellationToken) is { } returning)
             return new Refusal(RefusalCode.WalletConflict, $"payment {returning.Id} returns the deposit: cancel it first");
 
         // Its return is ordered from there.
@@ -90,7 +106,11 @@ internal sealed class DepositScreening(IDepositStore store, IWalletStore account
                 deposit.Path
             );
         deposit = deposit with { Screening = next };
-        await ListAsync(change, next.State == screening.State ? change.Amend(deposit) : change.Screen(deposit), cancellationToken);
+        deposit =
+            next.State == screening.State ? change.Amend(deposit) : change.Screen(await ReviseFreezeAsync(deposit, cancellationToken));
+        if (deposit.IsRefusedDust(key.Policy))
+            deposit = change.Screen(deposit.In(ScreeningState.Blocked));
+        await ListAsync(change, deposit, cancellationToken);
         return null;
     }
 
@@ -100,7 +120,8 @@ internal sealed class DepositScreening(IDepositStore store, IWalletStore account
         foreach (var ofAccount in final.Where(one => one.Kind == MovementKind.Outgoing).GroupBy(one => one.Account))
         {
             var left = ofAccount.ToLookup(one => one.Address, one => one.Transaction);
-            foreach (var deposit in await store.ListUnclearedAtAsync(ofAccount.Key, left.Select(one => one.Key), cancellationToken))
+            var returning = await store.Held.ListReturningAsync(ofAccount.Select(one => one.Payer()), cancellationToken);
+            foreach (var deposit in (await store.FindMovementsAsync(returning, cancellationToken)).Where(one => left.Contains(one.Address)))
             {
                 if (deposit.State == MovementState.Final && await IsReturnedAsync(deposit, left[deposit.Address], cancellationToken))
                     await ReturnedAsync(change, deposit, cancellationToken);
@@ -111,6 +132,20 @@ internal sealed class DepositScreening(IDepositStore store, IWalletStore account
     private async Task<Movement> HeldAsync(Movement deposit, WalletKey key, DateTimeOffset now, CancellationToken cancellationToken) =>
         (await senders.CompleteAsync(deposit, cancellationToken)).Held(key, now);
 
+    // A freeze records where the deposit's sweep takes it, since its amount is held there.
+    private async Task<Movement> ReviseFreezeAsync(Movement deposit, CancellationToken cancellationToken)
+    {
+        if (deposit is { Freeze: null, Screening.State: not ScreeningState.Frozen })
+            return deposit;
+        var freeze = deposit.Freeze ?? new DepositFreeze(Revision: 0, SweptTo: null, IsSwept: false);
+        if (
+            await store.Held.FindSweepAsync(deposit, cancellationToken) is { From: not null } sweep
+            && await accounts.FindPaymentAsync(sweep.Payer, sweep.Id, cancellationToken) is { } transfer
+        )
+            freeze = freeze with { SweptTo = transfer.To, IsSwept = transfer.State == PaymentState.Final };
+        return deposit with { Freeze = freeze with { Revision = freeze.Revision + 1 } };
+    }
+
     private async Task<Movement> ListAsync(WatchChange change, Movement deposit, CancellationToken cancellationToken)
     {
         change.List(deposit.CaseOf((await accounts.FindAccountAsync(deposit.Account, cancellationToken)).StillStored()));
@@ -118,11 +153,7 @@ internal sealed class DepositScreening(IDepositStore store, IWalletStore account
     }
 
     private Task<Movement> ReturnedAsync(WatchChange change, Movement deposit, CancellationToken cancellationToken) =>
-        ListAsync(
-            change,
-            change.Screen(deposit with { Screening = deposit.Screening! with { State = ScreeningState.Returned } }),
-            cancellationToken
-        );
+        ListAsync(change, change.Screen(deposit.In(ScreeningState.Returned)), cancellationToken);
 
     // The watcher may see a block become final before the account does.
     private async Task<bool> IsReturnedAsync(Movement deposit, IEnumerable<string?>? by, CancellationToken cancellationToken) =>

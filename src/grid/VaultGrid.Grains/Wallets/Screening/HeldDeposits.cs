@@ -1,18 +1,73 @@
+using VaultGrid.Chain.Evm;
 using VaultGrid.Crypto.Ethereum;
 
 namespace VaultGrid.Grains.Wallets;
 
-/// <summary>The deposits on an account's own addresses that no screener has cleared, final or not.</summary>
-/// <param name="Deposits">The deposits.</param>
-/// <param name="ReadThrough">The last block that the watcher has read; null where nothing is screened. A later coin may be one too.</param>
-internal sealed record HeldDeposits(IReadOnlyList<Movement> Deposits, ulong? ReadThrough)
+/// <summary>What screening holds at an address, final or not. A Bitcoin account's address stands for all its own.</summary>
+/// <param name="Sums">Of all accounts.</param>
+/// <param name="Version">Rises whenever a deposit joins or leaves them.</param>
+internal sealed record HeldDeposits(IReadOnlyList<HeldSum> Sums, long Version)
 {
-    public static HeldDeposits None { get; } = new([], null);
+    public static HeldDeposits None { get; } = new([], 0);
 
-    /// <summary>Their sum in one asset, without the one that is being returned.</summary>
-    public UInt256 Of(string? contract, Movement? returned = null) =>
-        Deposits
-            .Where(deposit => deposit.Asset.Contract == contract && deposit.Id != returned?.Id)
-            .Select(deposit => deposit.Amount)
-            .Total();
+    /// <summary>True where an account watches the address.</summary>
+    public bool IsWatched { get; init; }
+
+    /// <summary>The last block that the watcher has read; null where nothing is screened. A later coin may be held too.</summary>
+    public ulong? ReadThrough { get; init; }
+
+    public bool IsEmpty => Sums.Count == 0;
+
+    /// <summary>Bitcoin: how much of its other coins the account must keep, for frozen deposits whose own coins are spent.</summary>
+    public UInt256 Mingled => Sums.Where(sum => sum.Kind == HoldKind.Moved).Select(sum => sum.Amount).Total();
+
+    public bool Has(string? contract) => !Of(contract).IsZero;
+
+    /// <summary>How much of one asset must stay, without the deposit that is being returned.</summary>
+    public UInt256 Of(string? contract, Movement? returned = null)
+    {
+        var isMoved = Sums.Where(sum => string.Equals(sum.Asset.Contract, contract, StringComparison.OrdinalIgnoreCase))
+            .ToLookup(sum => sum.Kind == HoldKind.Moved);
+
+        // Accounts that watch the same address each have a record of the same deposit.
+        var here = isMoved[false]
+            .GroupBy(sum => sum.Account, sum => sum.Amount)
+            .Select(ofAccount => ofAccount.Total())
+            .DefaultIfEmpty()
+            .Max();
+        var all = isMoved[true].Select(sum => sum.Amount).Total().Plus(here);
+        return returned is not null && returned.Asset.Contract == contract ? all.Minus(returned.Amount) : all;
+    }
+}
+
+internal static class HeldQueries
+{
+    /// <summary>Reads what is held at an address, for whichever accounts have it or have given it to a customer.</summary>
+    public static async Task<HeldDeposits> HeldAtAsync(
+        this IDepositStore store,
+        string chain,
+        string address,
+        CancellationToken cancellationToken
+    )
+    {
+        var watchers = (await store.FindAddressesAsync([address], cancellationToken)).Where(one => one.Chain == chain).ToList();
+
+        // Until its sweep has ended, a frozen deposit may be at either end. Read first: a sweep that fails puts it into the sums.
+        var leaving = new List<HeldSum>();
+        foreach (var issuer in watchers.Where(one => one.Reference is not null))
+        {
+            leaving.AddRange(
+                from deposit in await store.Held.ListInSweepsAsync(issuer.Account, cancellationToken)
+                where deposit.Address == address
+                select new HeldSum(deposit.Account, deposit.Asset, HoldKind.Frozen, 1, deposit.Amount)
+            );
+        }
+
+        var own = watchers.Where(one => one.Reference is null).Select(one => HeldPlaces.Own(one.Account));
+        var places = await store.Held.SumAsync(chain, [address, .. own], cancellationToken);
+        return new HeldDeposits([.. leaving, .. places.SelectMany(place => place.Sums)], places.Sum(place => place.Version))
+        {
+            IsWatched = watchers.Count > 0,
+        };
+    }
 }

@@ -7,6 +7,7 @@ namespace VaultGrid.Grains.Wallets;
 internal sealed class HeldFunds(ChainLink chain, AccountLedger ledger, IDepositStore store)
 {
     private Hash256? _holdsNothing;
+    private (HeldDeposits Of, HashSet<string> Outpoints) _coins = (HeldDeposits.None, []);
 
     /// <summary>As of the last <see cref="RefreshAsync"/>.</summary>
     public HeldDeposits Held { get; private set; } = HeldDeposits.None;
@@ -15,10 +16,10 @@ internal sealed class HeldFunds(ChainLink chain, AccountLedger ledger, IDepositS
 
     /// <summary>A lack of funds, with what is held if that may be its cause.</summary>
     public Refusal Explain(Refusal refusal) =>
-        refusal.Code == RefusalCode.ChainFunds && Held.Deposits.Count > 0
+        refusal.Code == RefusalCode.ChainFunds && !Held.IsEmpty
             ? refusal with
             {
-                Detail = $"{refusal.Detail}; what no screener has cleared at {Account.Address} doesn't count",
+                Detail = $"{refusal.Detail}; what is frozen or no screener has cleared at {Account.Address} doesn't count",
             }
             : refusal;
 
@@ -32,22 +33,23 @@ internal sealed class HeldFunds(ChainLink chain, AccountLedger ledger, IDepositS
 
         // The watcher first: what it records after this is above its block. A hidden account's sweeps are the sweeper's to check.
         var isScreened = terms.Rules?.DepositScreener is not null;
-        var watchers = (await store.FindAddressesAsync([Account.Address], cancellationToken))
-            .Where(one => one.Chain == Account.Chain)
-            .ToList();
-        var watch =
-            isScreened && Account.Parent is null && watchers.Count > 0
-                ? await store.FindWatchAsync(Account.Chain, cancellationToken)
-                : null;
+        var watch = isScreened && Account.Parent is null ? await store.FindWatchAsync(Account.Chain, cancellationToken) : null;
+        var held = await store.HeldAtAsync(Account.Chain, Account.Address, cancellationToken);
+        Held = held with { ReadThrough = held.IsWatched ? watch?.ReadThrough() : null };
+        _holdsNothing = !isScreened && held.IsEmpty ? key.PolicyHash : null;
+    }
 
-        // Another account may have this address too, or have given it to a customer.
-        var held = new List<Movement>();
-        foreach (var watcher in watchers)
-            held.AddRange(
-                await store.ListUnclearedAsync(watcher.Account, watcher.Reference is null ? null : watcher.Address, cancellationToken)
-            );
-        Held = new HeldDeposits([.. held.DistinctBy(one => (one.Transaction, one.Position, one.Address))], watch?.ReadThrough());
-        _holdsNothing = !isScreened && held.Count == 0 ? key.PolicyHash : null;
+    /// <summary>The outpoints of the held coins. They are read again only when their sums have changed.</summary>
+    public async Task<IReadOnlySet<string>> CoinsAsync(CancellationToken cancellationToken)
+    {
+        var held = Held;
+        if (held.Version == _coins.Of.Version && held.Sums.SequenceEqual(_coins.Of.Sums))
+            return _coins.Outpoints;
+        var outpoints = new HashSet<string>();
+        foreach (var account in held.Sums.Select(sum => sum.Account).Distinct())
+            outpoints.UnionWith(await store.Held.ListCoinsAsync(account, cancellationToken));
+        _coins = (held, outpoints);
+        return outpoints;
     }
 
     /// <summary>Why an id that names a deposit can't be that of any other payment than its return.</summary>
@@ -80,8 +82,13 @@ internal sealed class HeldFunds(ChainLink chain, AccountLedger ledger, IDepositS
             return await ReturnAsync(order, transfer, deposit, cancellationToken);
         if (await CheckOrdinaryAsync(order.Id, terms, cancellationToken) is { } kept)
             return kept;
-        return Held.Deposits.Select(held => Forbids(held, order, transfer)).FirstOrDefault(why => why is not null) is { } forbidden
-            ? new Refusal(RefusalCode.WalletConflict, forbidden)
+
+        // Only a plain transfer tells how much it takes.
+        return (!transfer.Data.IsEmpty || transfer.Built is not null) && Held.Has(transfer.To)
+            ? new Refusal(
+                RefusalCode.WalletConflict,
+                $"a deposit of the token {transfer.To} is held, so it is paid only as an asset, without call data"
+            )
             : transfer;
     }
 
@@ -96,19 +103,6 @@ internal sealed class HeldFunds(ChainLink chain, AccountLedger ledger, IDepositS
         return new Sighting.InBlock(signed[mined], receipt, spend.State == MovementState.Final);
     }
 
-    private static string? Forbids(Movement held, OrderPayment order, Transfer transfer)
-    {
-        if (held is { Reference: not null, State: MovementState.Final } && order.CallerSigns)
-            return $"deposit {held.Id} at {held.Address} is held, so nothing leaves that address without approvals";
-
-        // Only a plain transfer tells how much it takes.
-        return
-            (!transfer.Data.IsEmpty || transfer.Built is not null)
-            && string.Equals(transfer.To, held.Asset.Contract, StringComparison.OrdinalIgnoreCase)
-            ? $"deposit {held.Id} of {held.Asset.Symbol} is held, so that token is paid only as an asset, without call data"
-            : null;
-    }
-
     private async Task<Outcome<Transfer>> ReturnAsync(
         OrderPayment order,
         Transfer transfer,
@@ -118,7 +112,8 @@ internal sealed class HeldFunds(ChainLink chain, AccountLedger ledger, IDepositS
     {
         var fault =
             deposit.Payer() != Account.Name ? "this account doesn't pay from its address"
-            : deposit is not { State: MovementState.Final, Screening.State: ScreeningState.Refused } ? "only a refused deposit is returned"
+            : deposit is not { State: MovementState.Final, Screening.State: ScreeningState.Refused or ScreeningState.Blocked }
+                ? "only a refused or blocked deposit is returned"
             : order.CallerSigns ? "a return takes approvals"
             : transfer.Amount is not null || transfer.Asset.ContractAddress != deposit.Asset.Contract
                 ? $"a return pays 'all' of {deposit.Asset.Symbol}"

@@ -7,6 +7,8 @@ internal sealed class SweepGrain(IWalletStore wallet, ISweepStore store, IDeposi
     : Grain,
         ISweepGrain
 {
+    private Hash256? _dustBlockedUnder;
+
     public async Task<Answer<WalletPage<SweepReport>>> SweepAsync(OrderSweeps order, CancellationToken cancellationToken)
     {
         var name = this.GetPrimaryKeyString();
@@ -45,8 +47,36 @@ internal sealed class SweepGrain(IWalletStore wallet, ISweepStore store, IDeposi
         if (!SweepTerms.Of(order, account, gas, chain, key.Policy.Rules?.Book ?? TokenBook.BuiltIn).Is(out var terms, out refusal))
             return refusal;
 
+        await BlockOlderDustAsync(account, key, cancellationToken);
         var payments = new SweepPayments(GrainFactory, wallet);
         var sweeps = chain.OpenSweeps(terms, payments, new SweepStores(wallet, store, deposits), time);
-        return new SweepPass(terms, sweeps, payments, new SweepClearances(GrainFactory, account, key.Policy, store), store, time);
+        return new SweepPass(
+            terms,
+            sweeps,
+            payments,
+            new SweepClearances(GrainFactory, account, key.Policy, store),
+            store,
+            deposits.Held,
+            time
+        );
+    }
+
+    // Dust that was refused before the rules had a bound would keep its address for good. This looks once under each policy.
+    private async Task BlockOlderDustAsync(WalletAccount account, WalletKey key, CancellationToken cancellationToken)
+    {
+        if (key.Policy.Rules is not { BlockedBelow.IsEmpty: false } || key.PolicyHash == _dustBlockedUnder)
+            return;
+        var watcher = GrainFactory.GetGrain<IChainWatcherGrain>(account.Chain);
+        for (var below = long.MaxValue; await HeldBelowAsync(below) is [.., var last] page; below = last.Number)
+        {
+            ImmutableArray<string> dust = [.. page.Where(deposit => deposit.IsRefusedDust(key.Policy)).Select(deposit => deposit.Id)];
+            if (!dust.IsEmpty && (await watcher.HoldAsync(dust, cancellationToken)).Refusal is not null)
+                return;
+        }
+
+        _dustBlockedUnder = key.PolicyHash;
+
+        Task<IReadOnlyList<Movement>> HeldBelowAsync(long number) =>
+            deposits.ListScreenedAsync(account.Name, ScreeningState.Refused, null, number, MovementBook.SettledAtOnce, cancellationToken);
     }
 }

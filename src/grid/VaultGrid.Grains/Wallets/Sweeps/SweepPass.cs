@@ -12,6 +12,7 @@ internal sealed class SweepPass(
     SweepPayments payments,
     SweepClearances clearances,
     ISweepStore store,
+    IHeldStore held,
     TimeProvider time
 )
 {
@@ -122,15 +123,26 @@ internal sealed class SweepPass(
     private async Task<List<SweepReport>> AdvanceAsync(IReadOnlyList<Sweep> sweeps, CancellationToken cancellationToken)
     {
         var reports = new List<SweepReport>();
+        var frozen = sweeps.Count == 0 ? [] : await held.ListInSweepsAsync(Account, cancellationToken);
         foreach (var some in sweeps.Chunk(WalletLimits.Questions))
-            reports.AddRange(await Task.WhenAll(some.Select(sweep => AdvanceAsync(sweep, cancellationToken))));
+            reports.AddRange(await Task.WhenAll(some.Select(sweep => AdvanceAsync(sweep, frozen, cancellationToken))));
         return reports;
     }
 
-    private async Task<SweepReport> AdvanceAsync(Sweep sweep, CancellationToken cancellationToken)
+    private async Task<SweepReport> AdvanceAsync(Sweep sweep, IReadOnlyList<Movement> frozen, CancellationToken cancellationToken)
     {
         var report = await payments.ReportAsync(sweep, cancellationToken);
-        report = (sweep.After(report.TopUp, report.Transfer) ?? await PausedAsync(sweep, cancellationToken)) is { } followed
+        Sweep? stopped = null;
+        if (frozen.FirstOrDefault(deposit => sweep.Deposits.Contains(deposit.Id)) is { } late)
+        {
+            // What is signed goes on, and the freeze follows it.
+            report = await payments.FreeUnsignedAsync(report, terms.Order.Caller, cancellationToken);
+            stopped = report.Transfer is null
+                ? sweep.Failed($"deposit {late.Id} is frozen; a later sweep takes the others", report.TopUp)
+                : null;
+        }
+
+        report = (stopped ?? sweep.After(report.TopUp, report.Transfer) ?? await PausedAsync(sweep, cancellationToken)) is { } followed
             ? report with
             {
                 Sweep = followed,

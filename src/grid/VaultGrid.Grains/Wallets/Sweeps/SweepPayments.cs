@@ -26,6 +26,26 @@ internal sealed class SweepPayments(IGrainFactory grains, IWalletStore store)
     public async Task<Refusal?> OrderAsync(string account, OrderPayment order, CancellationToken cancellationToken) =>
         (await grains.GetGrain<IWalletAccountGrain>(account).OrderAsync(order, cancellationToken)).ToOutcome().Refusal;
 
+    /// <summary>Gives back the ids of a sweep's payments that nobody has signed, and answers what is left of it.</summary>
+    public async Task<SweepReport> FreeUnsignedAsync(SweepReport report, string caller, CancellationToken cancellationToken)
+    {
+        foreach (var payment in new[] { report.TopUp, report.Transfer }.OfType<Payment>().Where(one => one.LastSigned() is null))
+        {
+            var freeing = new ReplacePayment(
+                payment.Id,
+                Cancels: true,
+                caller,
+                FeeCeiling: null,
+                Replaces: null,
+                GivesUp: false,
+                FreesId: true
+            );
+            await grains.Account(payment.Account).ReplaceAsync(freeing, cancellationToken);
+        }
+
+        return await ReportAsync(report.Sweep, cancellationToken);
+    }
+
     private async Task<Payment?> FindAsync(Sweep sweep, string account, string id, CancellationToken cancellationToken) =>
         await store.FindPaymentAsync(account, id, cancellationToken) is { FreesId: false } found && found.Sweep == sweep.Id ? found : null;
 }

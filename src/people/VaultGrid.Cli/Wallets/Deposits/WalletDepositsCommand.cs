@@ -8,7 +8,10 @@ internal sealed class WalletDepositsCommand()
     : LeafCommand("deposits", "List an account's deposits by page, newest first", "vaultgrid wallet deposits treasury --state final")
 {
     private readonly Argument<string> _account = WalletCommands.Account();
-    private readonly Option<string?> _state = Inputs.Optional("--state STATE", "Only those that are seen, final, lost, held or returned");
+    private readonly Option<string?> _state = Inputs.Optional(
+        "--state STATE",
+        "Only those that are seen, final, lost, held, returned, blocked or frozen"
+    );
     private readonly Option<string?> _for = Inputs.Optional("--for REFERENCE", "Only those of this customer");
     private readonly PageOptions _page = new();
 

@@ -50,6 +50,25 @@ public sealed record WatchStatus
 
     /// <summary>What is wrong with the chain's settings, though the watcher goes on.</summary>
     public string? Warning { get; init; }
+
+    /// <summary>The final deposits that screening keeps from the account's sweeps. Left out where there are none.</summary>
+    public IReadOnlyList<HeldAmount>? LeftOut { get; init; }
+}
+
+/// <summary>The deposits of one asset that are in one state.</summary>
+public sealed record HeldAmount
+{
+    /// <summary>It is <c>held</c>, <c>blocked</c> or <c>frozen</c>.</summary>
+    public required string State { get; init; }
+
+    /// <summary>The symbol of their asset.</summary>
+    public required string Asset { get; init; }
+
+    /// <summary>Their sum, in whole units.</summary>
+    public required string Amount { get; init; }
+
+    /// <summary>How many they are.</summary>
+    public required long Deposits { get; init; }
 }
 
 /// <summary>Blocks that a watcher has not read, or not whole. It tries them again by itself.</summary>

@@ -6,8 +6,8 @@ import { failClosed, unverified } from '../errors.js';
 import { type Rest, route } from '../rest.js';
 import { signStatement } from '../tls/certificates.js';
 import { type Identity, nameOf } from '../tls/identity.js';
-import type { Page } from '../wallet/wallet.js';
 import { readSheet, type Sheet } from './sheet.js';
+import { WaitingCases } from './waiting.js';
 
 const [atOnce, poll, pause, reasonLimit] = [32, 200, 5000, 200];
 
@@ -50,18 +50,21 @@ export class Screener {
     async run(judge: Judge, { signal, onTrouble = console.error }: ScreenerOptions = {}): Promise<void> {
         const rest = (time: number): Promise<unknown> => sleep(time, undefined, { signal }).catch(() => undefined);
         const [begun, ended] = [new Set<string>(), [] as string[]];
+        const answered: string[] = [];
+        const waiting = new WaitingCases((after) => this.rest.get(this.path, { after, limit: 100 }));
         while (!signal?.aborted) {
             // Before the listing, which may still have a sheet whose verdict is on its way.
             for (const id of ended.splice(0)) begun.delete(id);
+            waiting.forget(new Set(answered.splice(0)));
             try {
-                for await (const status of this.waiting()) {
-                    if (begun.has(status.id)) continue;
+                for (const status of await waiting.list()) {
+                    if (begun.has(status.id) || !this.isAsked(status)) continue;
                     const answering = this.begin(status, judge);
                     if (!answering) continue;
                     begun.add(status.id);
                     void answering
                         .catch((error: unknown) => void onTrouble(error))
-                        .then((isAnswered) => isAnswered || rest(pause))
+                        .then((isAnswered) => (isAnswered ? answered.push(status.id) : rest(pause)))
                         .finally(() => ended.push(status.id));
                 }
             } catch (error) {
@@ -73,16 +76,8 @@ export class Screener {
     }
 
     // A deposit may have been held under an earlier policy, for another screener.
-    private async *waiting(): AsyncGenerator<ScreeningStatus> {
-        for (let after: string | null | undefined; after !== null; ) {
-            const page: Page<ScreeningStatus> = await this.rest.get(this.path, { after, limit: 500 });
-            yield* page.items.filter(
-                (status) =>
-                    (status.deposit || status.screeners.includes(this.name)) &&
-                    status.verdicts.every((verdict) => verdict.by !== `client/${this.name}`),
-            );
-            after = page.next ?? null;
-        }
+    private isAsked({ deposit, screeners, verdicts }: ScreeningStatus): boolean {
+        return (!!deposit || screeners.includes(this.name)) && verdicts.every((verdict) => verdict.by !== `client/${this.name}`);
     }
 
     // Undefined where the judge has no room now. A payment that has its nonce never waits for that.

@@ -1,5 +1,7 @@
 using VaultGrid.Chain.Bitcoin;
+using VaultGrid.Chain.Evm;
 using VaultGrid.Crypto.Bitcoin;
+using VaultGrid.Crypto.Ethereum;
 
 namespace VaultGrid.Grains.Wallets;
 
@@ -42,6 +44,19 @@ internal sealed partial class UtxoAccount
         return (found.Coins, barred);
     }
 
+    // A frozen deposit whose coin is spent keeps its amount of the other coins. Sweeps and returns spend none of those.
+    private Refusal? LackBesideFrozen(Transfer transfer, SpendingTerms terms, IEnumerable<Coin> coins, UInt256 fee)
+    {
+        var frozen = screened.Held.Mingled;
+        if (frozen.IsZero || !transfer.Coins.IsEmpty || transfer.Returns is not null)
+            return null;
+        var free = coins.Where(coin => terms.Reserved?.Contains(coin.Outpoint) is not true).Select(coin => (UInt256)coin.Amount).Total();
+        var taken = transfer.Others.Append(transfer).Select(one => one.Amount ?? free).Total().Plus(fee);
+        return taken <= free.Minus(frozen)
+            ? null
+            : new Refusal(RefusalCode.ChainFunds, $"the account must keep {transfer.Asset.Words(frozen)} of frozen deposits: pay less");
+    }
+
     // A return spends its deposit and nothing else. A coin whose block the watcher has not read may be a deposit, unless it is change.
     private async Task<Outcome<HashSet<Outpoint>>> HeldAsync(
         IReadOnlyList<Coin> coins,
@@ -52,7 +67,7 @@ internal sealed partial class UtxoAccount
         var held = screened.Held;
         if (returned is not null)
             return Where(coin => coin.Outpoint.ToString() != returned.Coin);
-        var deposits = held.Deposits.Select(deposit => deposit.Coin).ToHashSet();
+        var deposits = await screened.CoinsAsync(cancellationToken);
         if (held.ReadThrough is not { } read)
             return Where(coin => deposits.Contains(coin.Outpoint.ToString()));
         if (!(await chain.HeightAsync(cancellationToken)).Is(out var height, out var refusal))

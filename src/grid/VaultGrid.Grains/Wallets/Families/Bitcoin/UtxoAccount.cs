@@ -50,7 +50,7 @@ internal sealed partial class UtxoAccount(
             new BalanceReport(
                 assets[0].Unit(),
                 coins.Select(coin => (UInt256)coin.Amount).Total(),
-                free.Select(coin => (UInt256)coin.Amount).Total()
+                free.Select(coin => (UInt256)coin.Amount).Total().Minus(screened.Held.Mingled)
             )
         );
     }
@@ -104,6 +104,8 @@ internal sealed partial class UtxoAccount(
         );
         if (!built.Is(out var prepared, out refusal))
             return refusal;
+        if (LackBesideFrozen(transfer, terms, offered.Coins, prepared.Fee) is { } lack)
+            return lack;
         if (!FeeBump.LeastCancellationFee(Account, prepared.Psbt, fees).Is(out var cancelFee, out refusal))
             return refusal;
 

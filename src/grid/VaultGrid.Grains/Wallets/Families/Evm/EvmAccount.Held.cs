@@ -49,7 +49,7 @@ internal sealed partial class EvmAccount
                 }
                 : new Refusal(
                     RefusalCode.ChainFunds,
-                    $"{Coin.Words(amount)} is not worth its fee{(transfer.Returns is null ? "" : ", so it can only be released")}"
+                    $"{Coin.Words(amount)} is not worth its fee{(transfer.Returns is null ? "" : ", so it can only be blocked or released")}"
                 )
         );
     }

@@ -114,7 +114,7 @@ internal sealed class EvmLink : ChainLink, IBalanceHistory
         BuiltTransaction.AddTo(transfer, order, account);
 
     public override ISweepChain OpenSweeps(SweepTerms terms, SweepPayments payments, SweepStores stores, TimeProvider time) =>
-        new EvmSweeps(_client, this, terms, payments, stores.Wallet, stores.Sweeps, time);
+        new EvmSweeps(_client, this, terms, payments, stores, time);
 
     public Task<Outcome<List<UInt256>>> BalancesAsync(
         IReadOnlyList<string> addresses,

@@ -13,8 +13,7 @@ internal sealed class EvmSweeps(
     EvmLink link,
     SweepTerms terms,
     SweepPayments payments,
-    IWalletStore wallet,
-    ISweepStore store,
+    SweepStores stores,
     TimeProvider time
 ) : ISweepChain
 {
@@ -46,7 +45,8 @@ internal sealed class EvmSweeps(
         var (from, asset) = (AddressOf(first.Address), terms.AssetOf(sweep.Asset)!);
         if (!(await chain.BalanceAsync(from, asset, cancellationToken: cancellationToken)).Is(out var held, out _))
             return null;
-        var amount = Least(sweep.Amount, held);
+        var kept = (await KeptAtAsync(first.Address, cancellationToken)).Of(asset.ContractAddress);
+        var amount = Least(sweep.Amount, held.Minus(kept));
         if (amount.IsZero || amount < terms.Thresholds[asset] || from == Payee)
             return null;
         if (asset.Contract is null)
@@ -57,8 +57,8 @@ internal sealed class EvmSweeps(
                 return null;
         }
 
-        var payer = await wallet.AddPayerAsync(terms.Account, first.Address, MovedAddresses.PathOf(first.Path, terms.Account, link));
-        return sweep with { Payer = payer.Name, From = payer.Address, Path = payer.Path };
+        var payer = await stores.Wallet.AddPayerAsync(terms.Account, first.Address, MovedAddresses.PathOf(first.Path, terms.Account, link));
+        return sweep with { Payer = payer.Name, From = payer.Address, Path = payer.Path, LeftOut = kept.IsZero ? null : asset.Words(kept) };
     }
 
     public async Task<Sweep> OrderAsync(Sweep sweep, Payment? topUp, CancellationToken cancellationToken)
@@ -69,6 +69,11 @@ internal sealed class EvmSweeps(
             return sweep.Refused(refusal, topUp);
         if (!(await chain.BalanceAsync(from, asset, cancellationToken: cancellationToken)).Is(out var held, out refusal))
             return sweep.Refused(refusal, topUp);
+
+        // What screening holds pays no fee either.
+        var kept = await KeptAtAsync(sweep.From!, cancellationToken);
+        coins = coins.Minus(kept.Of(contract: null));
+        held = held.Minus(kept.Of(asset.ContractAddress));
 
         // Never more than its deposits: what else the address has may not be final.
         var amount = Least(sweep.Amount, held);
@@ -99,6 +104,9 @@ internal sealed class EvmSweeps(
 
     private static UInt256 Least(UInt256 one, UInt256 other) => one < other ? one : other;
 
+    private Task<HeldDeposits> KeptAtAsync(string address, CancellationToken cancellationToken) =>
+        stores.Deposits.HeldAtAsync(link.Id, address, cancellationToken);
+
     private Task<Outcome<UInt256>> FeeAsync(EthereumAddress from, Asset asset, UInt256 amount, CancellationToken cancellationToken) =>
         chain.MostFeeOfTransferAsync(from, Payee, asset, amount, cancellationToken);
 
@@ -123,7 +131,7 @@ internal sealed class EvmSweeps(
         // The account is stored before it is asked, so that its top-up is found after a crash, whatever later orders name.
         // Until there is a top-up, an order may name another: the first may be one that can never pay.
         if (order.GasAccount is { } named && named != sweep.GasAccount)
-            await store.ChangeAsync(sweep = sweep with { GasAccount = named });
+            await stores.Sweeps.ChangeAsync(sweep = sweep with { GasAccount = named });
         if (sweep.GasAccount is null)
             return sweep with { Detail = $"{lack}: name a gas account" };
 
