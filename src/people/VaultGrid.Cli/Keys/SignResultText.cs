@@ -20,10 +20,16 @@ internal static class SignResultText
             return Pending(json, (SignResult.AwaitingApproval)result);
         if (file is not null)
             new OutputFiles().Add(file, Bytes(signed)).Write();
+        return AddSigned(new Report(json).Field("key", $"{key.Name} ({key.Custody.Name()})"), signed);
+    }
 
+    /// <summary>Adds all that follows from the input and its signatures.</summary>
+    public static Report AddSigned(Report report, SignResult.Signed signed)
+    {
+        var json = report.Json;
         json["state"] = "signed";
         json["signatures"] = new JsonArray([.. signed.Parts.Select(Json)]);
-        var report = new Report(json).Field("key", $"{key.Name} ({key.Custody.Name()})");
+        json["input"] = signed.Input is { } input ? Json(input) : null;
         foreach (var part in signed.Parts)
         {
             report
@@ -68,6 +74,17 @@ internal static class SignResultText
             .Field("expires", UtcTime.Format(pending.Expires));
         return pending.Reason is { } reason ? report.Field("reason", reason) : report;
     }
+
+    private static JsonObject Json(SignedInput signed) =>
+        new()
+        {
+            ["algorithm"] = signed.Input.Algorithm.Name,
+            ["path"] = signed.Input.Path.ToString(),
+            ["data"] = Hex.Encode(signed.Input.Data.Span),
+            ["tweak"] = signed.Input.Tweak?.ToString(),
+            ["publicKey"] = Hex.Encode(signed.PublicKey.Span),
+            ["xpub"] = signed.Account?.ToString(),
+        };
 
     private static JsonObject Json(SignaturePart part) =>
         new()

@@ -33,10 +33,7 @@ internal sealed class SavedAnswer(string path, JsonObject json)
     public Outcome<VerifiedSignature> Verify(RequestFile? file, ExportedKey? account)
     {
         if (json.ContainsKey("custody"))
-            throw CommandEndedException.Usage(
-                $"{path} is the answer of 'key sign', which has verified it, and leaves out what that takes",
-                "give what 'vaultgrid request status ID --json' prints"
-            );
+            return new SavedSignResult(path, json).Verify(file, account);
         var verified =
             json.ContainsKey("requestId")
                 ? SignatureVerifier.Verify(As(VaultGridJson.Answers.RequestStatus), Needed(file), file!.Document, account)
@@ -50,14 +47,13 @@ internal sealed class SavedAnswer(string path, JsonObject json)
             : json.ContainsKey("algorithm")
                 ? SignatureVerifier.Verify(As(VaultGridJson.Answers.MessageSignatureStatus), Needed(file), account)
             : SignatureVerifier.Verify(As(VaultGridJson.Answers.SignatureStatus), file?.Request, file?.Document, account);
-        return verified.Then<VerifiedSignature>(signed =>
-            IsPrintedFrom(signed)
-                ? signed
-                : new Refusal(RefusalCode.EnclaveFault, $"{path} doesn't verify: its members contradict its signature")
-        );
+        return verified.Then<VerifiedSignature>(signed => IsPrintedFrom(signed) ? signed : Contradictory(path));
     }
 
-    private static CommandEndedException Malformed(string path) =>
+    public static Refusal Contradictory(string path) =>
+        new(RefusalCode.EnclaveFault, $"{path} doesn't verify: its members contradict its signature");
+
+    public static CommandEndedException Malformed(string path) =>
         CommandEndedException.Refused(new Refusal(RefusalCode.InputMalformed, $"{path} is not the JSON answer of a signature"));
 
     private static RequestDocument Needed(RequestFile? file) =>

@@ -13,7 +13,7 @@ internal sealed class VerifySignatureCommand()
 {
     private readonly Argument<string> _answer = Inputs.Argument(
         "FILE",
-        "The JSON of 'sign', 'key audit', 'request execute' or 'request status'"
+        "The JSON of 'sign', 'key sign', 'key audit', 'request execute' or 'request status'"
     );
     private readonly Option<string?> _request = Inputs.Optional("--request FILE", "The request that it answers");
     private readonly Option<string?> _xpub = AccountKeyInput.Option("the signer must be below it");

@@ -36,7 +36,7 @@ internal sealed class SharedKeyHandle(GridCaller caller, SharedKeySource source,
         // SharedKeyCaller verifies the signature, and begins with that while the holders work.
         var path = expected.Input.Path;
         var answer = await keys.SignAsync(_key, new SignParameters(message, path), cancellationToken).ConfigureAwait(false);
-        return answer.Then<SignResult>(signed => new SignResult.Signed([new SignaturePart(path, signed.PublicKey, signed.Signature)]));
+        return answer.Then<SignResult>(signed => expected.SignedBy(new SignaturePart(path, signed.PublicKey, signed.Signature)));
     }
 
     protected override async Task<Outcome<byte[]>> WrapAsync(SecretBytes dataKey, CancellationToken cancellationToken) =>

@@ -13,6 +13,9 @@ public abstract record SignResult
     /// </param>
     public sealed record Signed(IReadOnlyList<SignaturePart> Parts) : SignResult
     {
+        /// <summary>What was signed and by which key, to verify the parts again; null for a batch of digests.</summary>
+        public SignedInput? Input { get; init; }
+
         /// <summary>
         /// The signed transaction for the network; null for other inputs, and while others must sign.
         /// </summary>

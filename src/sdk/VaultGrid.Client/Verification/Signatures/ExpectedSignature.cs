@@ -123,9 +123,15 @@ internal sealed class ExpectedSignature
             SigningSubject.Message message => signatures is [var one] ? [VerifyMessage(message, one)] : [],
             _ => isCounted ? [.. Reading.Parts.Zip(signatures, VerifyPart)] : [],
         };
-        return parts.Length == 0 || parts.Contains(null)
-            ? Wrong
-            : Assemble(new SignResult.Signed([.. parts.OfType<SignaturePart>()]) { Warnings = Reading.Losses });
+        return parts.Length == 0 || parts.Contains(null) ? Wrong : Assemble(SignedBy([.. parts.OfType<SignaturePart>()]));
+    }
+
+    /// <summary>The result of signatures that are verified already.</summary>
+    public SignResult.Signed SignedBy(params IReadOnlyList<SignaturePart> parts)
+    {
+        var account = (Subject as SigningSubject.Document)?.Account;
+        var key = account is null ? Key : PublicKeyInfo.Of(account).Value;
+        return new(parts) { Input = new(Input, key.Bytes, account), Warnings = Reading.Losses };
     }
 
     private static SigningSubject SubjectOf(SignInput input, PublicKeyInfo key) =>
@@ -244,6 +250,6 @@ internal sealed class ExpectedSignature
             .Then<SignResult.Signed>(bitcoin => signed with { Transaction = bitcoin.Transaction, Bitcoin = bitcoin });
     }
 
-    private static KeySignature WithRecoveryId(SignaturePart part) =>
+    public static KeySignature WithRecoveryId(SignaturePart part) =>
         new(part.PublicKey, part.RecoveryId is { } id ? (byte[])[.. part.Signature.Span, (byte)id] : part.Signature);
 }

@@ -76,7 +76,7 @@ public sealed partial class SignatureVerifier
             .Then<VerifiedSignature>(signed => new VerifiedSignature(algorithm, signed, null));
     }
 
-    private static ExpectedSigner SignerBelow(ExportedKey? account) =>
+    internal static ExpectedSigner SignerBelow(ExportedKey? account) =>
         account is null
             ? ExpectedSigner.Unknown("no extended public key was given")
             : ExpectedSigner.Below(account.Key, account.Path ?? DerivationPath.Master);
