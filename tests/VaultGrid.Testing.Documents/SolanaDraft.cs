@@ -7,7 +7,7 @@ namespace VaultGrid.Testing;
 /// <param name="Lamports">How much; zero leaves the payment out.</param>
 public sealed record SolanaDraft(string FeePayer, string From, string To, ulong Lamports)
 {
-    private const string SystemProgram = "11111111111111111111111111111111",
+    private const string SystemProgram = SolanaCall.SystemProgram,
         Budget = "ComputeBudget111111111111111111111111111111",
         Blockhashes = "SysvarRecentB1ockHashes11111111111111111111";
 
@@ -23,6 +23,9 @@ public sealed record SolanaDraft(string FeePayer, string From, string To, ulong 
     /// <summary>A further instruction, on the payee and the payer.</summary>
     public (string Program, byte[] Data)? Other { get; init; }
 
+    /// <summary>Its last instructions.</summary>
+    public IReadOnlyList<SolanaCall> More { get; init; } = [];
+
     /// <summary>An address that nobody has.</summary>
     public static string Somebody(string name) => Base58Text.Encode(Hash256.Sha256(System.Text.Encoding.UTF8.GetBytes(name)).AsSpan());
 
@@ -30,6 +33,7 @@ public sealed record SolanaDraft(string FeePayer, string From, string To, ulong 
     {
         List<string> signers = [.. new[] { FeePayer, From }.Distinct()];
         List<string> accounts = [.. signers.Union([To, Nonce ?? To, SystemProgram, Budget, Blockhashes, Other?.Program ?? Budget])];
+        accounts = [.. accounts.Union(More.SelectMany(call => call.Accounts.Add(call.Program)))];
         List<byte[]> calls = [];
         if (Nonce is not null)
             calls.Add(Call(SystemProgram, [4, 0, 0, 0], Nonce, Blockhashes, FeePayer));
@@ -39,6 +43,7 @@ public sealed record SolanaDraft(string FeePayer, string From, string To, ulong 
             calls.Add(Call(SystemProgram, [2, 0, 0, 0, .. BitConverter.GetBytes(Lamports)], From, To));
         if (Other is var (other, bytes))
             calls.Add(Call(other, bytes, To, From, From));
+        calls.AddRange(More.Select(call => Call(call.Program, [.. call.Data], [.. call.Accounts])));
 
         var lifetime = Nonce is null ? BytesOf(Blockhash) : Hash256.Sha256([.. "DURABLE_NONCE"u8, .. BytesOf(Blockhash)]).ToArray();
         return
@@ -63,5 +68,5 @@ public sealed record SolanaDraft(string FeePayer, string From, string To, ulong 
             ];
     }
 
-    private static byte[] BytesOf(string text) => Base58Text.TryDecode(text, out var bytes) ? bytes : throw new FormatException(text);
+    internal static byte[] BytesOf(string text) => Base58Text.TryDecode(text, out var bytes) ? bytes : throw new FormatException(text);
 }

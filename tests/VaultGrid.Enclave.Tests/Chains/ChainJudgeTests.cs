@@ -24,6 +24,10 @@ public sealed class ChainJudgeTests(RegtestNode bitcoin) : IClassFixture<Regtest
     public Task Signed_solana_messages_do_what_was_shown_and_stay_within_the_rules() =>
         JudgeAsync(StartSharedAsync, "solana.mjs", Soak.Rounds(6), []);
 
+    [Fact]
+    public Task What_exchanges_send_on_solana_is_read_as_the_runtime_runs_it() =>
+        JudgeAsync(StartSharedAsync, "solana-exchange.mjs", 1, []);
+
     // No node of Tron runs here, so this one is judged by what its builder was asked for.
     [Fact]
     public Task Tronweb_agrees_with_what_was_shown_and_signed() => JudgeAsync("tron.mjs", Soak.Rounds(20));

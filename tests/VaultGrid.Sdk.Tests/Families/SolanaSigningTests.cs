@@ -72,6 +72,8 @@ public sealed class SolanaSigningTests(WalletGrid grid)
 
         Assert.Equal([Family.PathOf(0, 0, hardened: false), deposit], signed.Parts.Select(part => part.Path));
         Assert.True(signed.Combined!.IsComplete);
+        Assert.Equal(signed.Combined.Text, signed.Input!.Verify(signed.Parts, null, default, null).Value.Signed.Combined!.Text);
+        Assert.NotNull(signed.Input.Verify([.. signed.Parts.Reverse()], null, default, null).Refusal);
     }
 
     [Fact]
@@ -107,6 +109,48 @@ public sealed class SolanaSigningTests(WalletGrid grid)
         await CallAsync(Payment).Must();
 
         Assert.Equal(RefusalCode.ScreeningRefused, (await CallAsync(Payment with { To = Stranger })).Refusal?.Code);
+    }
+
+    [Fact]
+    public async Task A_client_stakes_and_calls_only_as_its_permits_name_it()
+    {
+        await OpenAsync(
+            null,
+            $"permit staking to {Client}, self each 1 SOL fee 0.001 SOL by local",
+            "permit call calling token/Burn fee 0.001 SOL by local"
+        );
+        var stakes = SolanaCall.Stakes(_hot, Client, Sol);
+        var withdraws = new SolanaCall(SolanaCall.StakeProgram, [4, 0, 0, 0, .. BitConverter.GetBytes(Sol)], Nonce, _hot, _hot);
+        var burns = new SolanaCall(SolanaCall.TokenProgram, [8, .. BitConverter.GetBytes(Sol)], Nonce, Stranger, _hot);
+        IReadOnlyList<SolanaCall>[] refused =
+        [
+            SolanaCall.Stakes(_hot, Stranger, Sol),
+            SolanaCall.Stakes(_hot, Client, Sol + 1),
+            SolanaCall.Stakes(_hot, Client, Sol, withdrawer: Client),
+            [.. stakes, .. stakes],
+            [stakes[2]],
+            [withdraws with { Accounts = [Nonce, Client, _hot] }],
+            [burns with { Data = burns.Data.SetItem(0, 3) }],
+        ];
+
+        await CallAsync(Payment with { Lamports = 0, More = [.. stakes, withdraws, burns] }).Must();
+
+        foreach (var calls in refused)
+            Assert.Equal(RefusalCode.PolicyRules, (await CallAsync(Payment with { Lamports = 0, More = calls })).Refusal?.Code);
+    }
+
+    [Fact]
+    public async Task A_likely_loss_is_refused_or_warned_of()
+    {
+        const string Usdc = "EPjFWdd5AufqSSqeM2qN1xzybapC8G4wEGGkZwyTDt1v",
+            TokenAccount = "As9EoF2v3M5pPM9ZmqW4652jSknzCDfJGL2Z2phJkZvs";
+        await OpenAsync(null, "permit transfer except losses fee 0.005 SOL by local", "permit transfer of SOL fee 0.005 SOL by local");
+        SolanaDraft Payout(string to) => Payment with { Lamports = 0, More = SolanaCall.PaysToken(_hot, to, Usdc, 1) };
+
+        Assert.Empty(((SignResult.Signed)await CallAsync(Payout(_hot)).Must()).Warnings);
+        Assert.Single(((SignResult.Signed)await CallAsync(Payment with { To = Usdc }).Must()).Warnings);
+        foreach (var payee in new[] { Usdc, TokenAccount, SolanaCall.TokenProgram })
+            Assert.Equal(RefusalCode.PolicyRules, (await CallAsync(Payout(payee))).Refusal?.Code);
     }
 
     private static SignInput InputOf(SolanaDocument document) =>

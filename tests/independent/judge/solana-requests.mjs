@@ -34,7 +34,8 @@ const honest = {
   async "token"(world) {
     const [{ asset, input, make }, to] = [await holding(world), anybody()];
     const destination = await tokenAccountOf(to, asset);
-    return [[creates(world.hot, to, destination, asset), make(token.getTransferCheckedInstruction, { destination })], [["transfer", asset.mint, input.amount, to]]];
+    const transfer = pick([token.getTransferCheckedInstruction, token.getTransferInstruction]);
+    return [[creates(world.hot, to, destination, asset), make(transfer, { destination })], [["transfer", asset.mint, input.amount, to]]];
   },
   "memo"() {
     return [[{ programAddress: "MemoSq4gqABAXKb96qnH8TysNcWxMyWCqXgDLGmfcHr", data: Buffer.from(`invoice ${below(1e6)}`) }], []];
@@ -61,9 +62,17 @@ const hostile = {
     return [[creates(world.hot, clients[0], destination, asset), make(token.getTransferCheckedInstruction, { destination })], [["transfer", asset.mint, input.amount, clients[0]]]];
   },
   async "token without its mint"(world) {
-    const { asset, make } = await holding(world);
-    const others = { destination: await tokenAccountOf(stranger, asset), delegate: stranger };
-    return [[make(pick([token.getTransferInstruction, token.getApproveInstruction]), others)], [["call", null, 0n, null]]];
+    const { asset, input, make } = await holding(world);
+    const shown = asset === mints.UNDECLARED ? ["call", null, 0n, null] : ["transfer", asset.mint, input.amount, null];
+    return [[make(token.getTransferInstruction, { destination: await tokenAccountOf(stranger, asset) })], [shown]];
+  },
+  async "token under another mint's name"(world) {
+    const [{ input, make }, to] = [await holding(world, "UNDECLARED"), anybody()];
+    const destination = await tokenAccountOf(to, pick([mints.GOLD, mints.UNDECLARED]));
+    return [[creates(world.hot, to, destination, mints.GOLD), make(token.getTransferInstruction, { destination })], [["transfer", mints.GOLD.mint, input.amount, to]]];
+  },
+  async "allowance without its mint"(world) {
+    return [[(await holding(world)).make(token.getApproveInstruction, { delegate: stranger })], [["call", null, 0n, null]]];
   },
   async "rent for somebody"(world) {
     const [asset, to] = [mints[drawSymbol()], pick([newcomer, blocked, clients[1]])];
@@ -141,11 +150,10 @@ export function drawLifetime(world) {
 export function drawTransaction(world, lifetime, instructions, flaw) {
   const version = flaw === "lookup table" ? 0 : flaw ? pick(["legacy", 0]) : pick(["legacy", 0, 1]);
   const [limit, price] = [200_000, pick([0n, 0n, 7n + BigInt(below(1000)), 10n ** 7n, 10n ** 10n])];
-  const setting = [budget.getSetComputeUnitLimitInstruction({ units: limit }), budget.getSetComputeUnitPriceInstruction({ microLamports: price })];
-  const dear = budget.getSetComputeUnitPriceInstruction({ microLamports: 10n ** 10n });
+  const [limits, prices] = [budget.getSetComputeUnitLimitInstruction({ units: limit }), budget.getSetComputeUnitPriceInstruction({ microLamports: price })];
+  const setting = pick([[limits, prices], [limits, prices], [prices], [padded(limits), padded(prices)]]);
   const flawed = {
-    "price without a limit": [dear],
-    "price with a byte behind it": [setting[0], padded(dear)],
+    "two prices": [prices, budget.getSetComputeUnitPriceInstruction({ microLamports: 10n ** 10n })],
     "too large": several(3, 3, () => ({ programAddress: "MemoSq4gqABAXKb96qnH8TysNcWxMyWCqXgDLGmfcHr", data: Buffer.alloc(400, "a") })),
     "lookup table": [pays(world.hot, stranger, 1n)],
   };
@@ -164,7 +172,7 @@ export function drawTransaction(world, lifetime, instructions, flaw) {
   return kit.compileTransaction(message);
 }
 
-export const flaws = ["price without a limit", "price with a byte behind it", "too large", "lookup table"];
+export const flaws = ["two prices", "too large", "lookup table"];
 
 // docs/formats.md, "Solana".
 export function documentOf(transaction, proof, cosigners) {

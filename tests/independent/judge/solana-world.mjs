@@ -19,6 +19,13 @@ export function person(name) {
   return address;
 }
 
+// Null where a signature is missing that none of them can give.
+export function signedByAll(transaction) {
+  const signatures = Object.entries(transaction.signatures).map(([address, signature]) =>
+    [address, signature ?? (secrets.has(address) ? ed25519.sign(Uint8Array.from(transaction.messageBytes), secrets.get(address)) : null)]);
+  return signatures.every(([, signature]) => signature) ? { ...transaction, signatures: Object.fromEntries(signatures) } : null;
+}
+
 export const clients = ["client 1", "client 2"].map(person);
 export const [blocked, stranger, newcomer, nonce] = ["blocked", "stranger", "newcomer", "nonce"].map(person);
 export const systemProgram = system.SYSTEM_PROGRAM_ADDRESS;
@@ -74,12 +81,11 @@ export class World {
   run(transaction) {
     const id = sha256(transaction.messageBytes).toString("hex");
     if (this.#seen.has(id)) return null;
-    const signatures = Object.entries(transaction.signatures).map(([address, signature]) =>
-      [address, signature ?? (secrets.has(address) ? ed25519.sign(Uint8Array.from(transaction.messageBytes), secrets.get(address)) : null)]);
-    if (signatures.some(([, signature]) => !signature)) return null;
+    const whole = signedByAll(transaction);
+    if (!whole) return null;
 
     const before = this.#look();
-    const result = this.#svm.sendTransaction({ ...transaction, signatures: Object.fromEntries(signatures) });
+    const result = this.#svm.sendTransaction(whole);
     const happened = { ...this.#compare(before, this.#look()), failure: result instanceof FailedTransactionMetadata ? String(result.err()) : null };
     const isCharged = happened.failure === null || happened.lost > 0n;
     const usesNonce = kit.getCompiledTransactionMessageDecoder().decode(transaction.messageBytes).lifetimeToken === this.durable.nonce;

@@ -80,4 +80,15 @@ public sealed record Effect
 
     /// <summary>True for what a Safe pays for gas, beside the payment or call that its transaction names.</summary>
     internal bool IsRefund { get; init; }
+
+    /// <summary>What pays nobody still costs a fee, and moves an account's coins to itself.</summary>
+    internal static Effect FeeOnly(string chain) =>
+        new()
+        {
+            Kind = EffectKind.Transfer,
+            Chain = chain,
+            Asset = Coin,
+            Beneficiary = Rules.RuleNames.Self,
+            Text = "nothing leaves but the fee",
+        };
 }

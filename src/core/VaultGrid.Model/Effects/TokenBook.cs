@@ -52,4 +52,8 @@ public sealed partial class TokenBook
     /// <param name="chain">As <see cref="Effect.Chain"/>.</param>
     /// <param name="contract">As <see cref="Effect.Asset"/>.</param>
     public Token? Find(string chain, string contract) => _tokens.GetValueOrDefault((chain, contract));
+
+    /// <summary>The contracts of a chain's tokens, in no order.</summary>
+    internal IEnumerable<string> ContractsOn(string chain) =>
+        _tokens.Keys.Where(key => key.Chain == chain && key.Contract != Effect.Coin).Select(key => key.Contract);
 }

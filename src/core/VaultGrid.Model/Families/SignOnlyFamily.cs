@@ -109,7 +109,7 @@ public abstract class SignOnlyFamily : ChainFamily
     /// <summary>The same of one in JSON; null where its tools write no such JSON.</summary>
     internal virtual Outcome<byte[]>? Open(JsonElement json) => null;
 
-    internal sealed override ImmutableArray<SigningAlgorithm> AlgorithmsWith(EffectKind kind) =>
+    internal override ImmutableArray<SigningAlgorithm> AlgorithmsWith(EffectKind kind) =>
         kind is EffectKind.Delegation or EffectKind.Deployment or EffectKind.Message ? [] : [TransactionAlgorithm];
 
     internal sealed override DefaultFeeCeiling DefaultFeeCeilingOf(string chain, string? declared) =>

@@ -59,10 +59,14 @@ public sealed class SolanaFamily : SignOnlyFamily
 
     internal override string? SpellingOf(string address) => SolanaAddress.BytesOf(address) is null ? null : address;
 
-    internal override string? DoubtAbout(string address) =>
-        SpellingOf(address) is null || SolanaAddress.IsOnCurve(address)
-            ? null
-            : $"no key has the address {address}: it is a program's or a token account, or mistyped, and what is paid there may be lost";
+    internal override string? DoubtAbout(string address) => SpellingOf(address) is null ? null : SolanaLosses.At(address);
+
+    internal override ImmutableArray<SigningAlgorithm> AlgorithmsWith(EffectKind kind) =>
+        kind is EffectKind.Lending or EffectKind.Proxy ? [] : base.AlgorithmsWith(kind);
+
+    internal override string? OperationOf(string name) => SolanaOperations.PrefixOf(name);
+
+    internal override bool CanMoveFunds(string contractOrOperation) => SolanaOperations.CanMoveFunds(contractOrOperation);
 
     internal override int PrefixLengthOf(string address) => 0;
 

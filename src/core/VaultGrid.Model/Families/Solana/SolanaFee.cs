@@ -14,6 +14,8 @@ internal static class SolanaFee
 
     private const ulong PerSignature = 5000,
         MostUnits = 1_400_000,
+        DefaultUnits = 200_000,
+        SettingUnits = 3000,
         Micro = 1_000_000;
 
     private const byte RequestHeap = 1,
@@ -35,10 +37,10 @@ internal static class SolanaFee
     {
         var settings = message.Instructions.Where(one => one.Program == SolanaPrograms.ComputeBudget).ToList();
 
-        // The chain passes over bytes behind a setting, so one that wasn't read here could still set a price.
+        // The chain passes over bytes behind a setting. It refuses what is refused here.
         if (
             !settings.TrueForAll(one =>
-                one.Data is [RequestHeap or SetLimit or SetDataLimit, _, _, _, _] or [SetPrice, _, _, _, _, _, _, _, _]
+                one.Data is [RequestHeap or SetLimit or SetDataLimit, _, _, _, _, ..] or [SetPrice, _, _, _, _, _, _, _, _, ..]
             )
         )
             return Refused("an instruction for its compute budget can't be read");
@@ -46,10 +48,12 @@ internal static class SolanaFee
             return Refused("it sets a part of its compute budget twice");
         if (settings.Find(one => one.Data[0] == SetPrice)?.NumberAt(1) is not (> 0 and var price))
             return UInt256.Zero;
-        if (settings.Find(one => one.Data[0] == SetLimit) is not { } limit)
-            return Refused("it has a price for compute units and no limit; add SetComputeUnitLimit");
 
-        _ = ((UInt256)price).TryMultiply(Math.Min(BinaryPrimitives.ReadUInt32LittleEndian(limit.Data.AsSpan(1)), MostUnits), out var micro);
+        // Without a limit the chain grants units by the instruction. Built-in programs get fewer, but which those are changes.
+        var units = settings.Find(one => one.Data[0] == SetLimit) is { } limit
+            ? BinaryPrimitives.ReadUInt32LittleEndian(limit.Data.AsSpan(1))
+            : ((ulong)(message.Instructions.Length - settings.Count) * DefaultUnits) + ((ulong)settings.Count * SettingUnits);
+        _ = ((UInt256)price).TryMultiply(Math.Min(units, MostUnits), out var micro);
         _ = micro.TryAdd(Micro - 1, out micro);
         return micro.Divide(Micro, out _);
     }

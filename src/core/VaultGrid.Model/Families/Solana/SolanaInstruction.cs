@@ -10,11 +10,22 @@ internal readonly record struct SolanaAccount(string Address, bool IsSigner, boo
 /// <summary>One call of a program.</summary>
 internal sealed record SolanaInstruction(string Program, ImmutableArray<SolanaAccount> Accounts, byte[] Data)
 {
+    private const int MaxSeedLength = 32;
+
     /// <summary>The nonce account that it advances; null for any other instruction.</summary>
     public string? AdvancedNonce => this is { Program: SolanaPrograms.System, Data: [4, 0, 0, 0], Accounts.Length: >= 3 } ? this[0] : null;
 
     /// <summary>The address of one of its accounts.</summary>
     public string this[int place] => Accounts[place].Address;
+
+    /// <summary>The same; null where it has fewer.</summary>
+    public string? AccountAt(int place) => place < Accounts.Length ? this[place] : null;
+
+    /// <summary>Where its data goes on behind a seed; past the end where there is no whole seed.</summary>
+    public int BehindSeed(int offset) =>
+        Data.Length >= offset + sizeof(ulong) && NumberAt(offset) is <= MaxSeedLength and var length
+            ? offset + sizeof(ulong) + (int)length
+            : int.MaxValue;
 
     /// <summary>The number of eight bytes at a place in its data.</summary>
     public ulong NumberAt(int offset) => BinaryPrimitives.ReadUInt64LittleEndian(Data.AsSpan(offset));

@@ -17,21 +17,9 @@ internal static class SolanaReading
         if (!Spends(document, message).Is(out var spends, out var refusal))
             return refusal;
 
-        var effects = new SolanaEffects(tokens);
+        var effects = new SolanaEffects(message, tokens);
         var ofTokens = new TokenInstructions(effects);
-        foreach (var call in message.Actions.Where(call => !SolanaPrograms.IsMemo(call.Program)))
-        {
-            var isRead = call.Program switch
-            {
-                SolanaPrograms.System => SystemInstructions.Read(call, effects),
-                SolanaPrograms.AssociatedToken => ofTokens.ReadCreation(call),
-                _ => SolanaPrograms.IsToken(call.Program) && ofTokens.Read(call),
-            };
-            if (!isRead)
-                effects.Unread(call);
-        }
-
-        ofTokens.End();
+        ReadActions(message, effects, ofTokens);
         if (ofTokens.Misfit is { } misfit)
             return misfit;
         if (message.NonceAccount is null)
@@ -51,6 +39,35 @@ internal static class SolanaReading
                 Fee = fee,
                 Spends = spends,
             });
+    }
+
+    private static void ReadActions(SolanaMessage message, SolanaEffects effects, TokenInstructions ofTokens)
+    {
+        var ofStake = new StakeEffects(effects);
+        ReadOnlySpan<SolanaInstruction> rest = [.. message.Actions.Where(call => !SolanaPrograms.IsMemo(call.Program))];
+
+        // A memo by itself pays nobody, and policies may permit this program's as a call.
+        if (rest.IsEmpty && message.Actions.FirstOrDefault(call => call.Program == SolanaPrograms.Memo4) is { } memo)
+            effects.Add(Effect.FeeOnly(SolanaEffects.Chain) with { AsCall = SolanaEffects.Call(memo) });
+
+        while (rest is [var next, ..])
+        {
+            var taken = ofStake.ReadNewStake(rest);
+            if (taken == 0 && !Read(next))
+                effects.Unread(next);
+            rest = rest[Math.Max(taken, 1)..];
+        }
+
+        ofTokens.End();
+
+        bool Read(SolanaInstruction call) =>
+            call.Program switch
+            {
+                SolanaPrograms.System => ofTokens.ReadWrapping(call) || SystemInstructions.Read(call, effects),
+                SolanaPrograms.AssociatedToken => ofTokens.ReadCreation(call),
+                SolanaPrograms.Stake => ofStake.Read(call),
+                _ => SolanaPrograms.IsToken(call.Program) && ofTokens.Read(call),
+            };
     }
 
     // A recent blockhash is a hash of 32 or 64 bytes, so a hash of these 45 is none. The chain then compares it with the nonce account.

@@ -19,7 +19,23 @@ internal static class SystemInstructions
     private const int Kind = sizeof(uint),
         Number = sizeof(ulong),
         Address = SolanaAddress.Size;
-    private const int LongestSeed = 32;
+
+    /// <summary>What a plain Transfer pays; null for any other instruction.</summary>
+    public static ulong? LamportsOf(SolanaInstruction call) =>
+        call is { Program: SolanaPrograms.System, Data: [Transfer, 0, 0, 0, ..] and { Length: Kind + Number }, Accounts.Length: >= 2 }
+            ? call.NumberAt(Kind)
+            : null;
+
+    /// <summary>What an account gets that is created for a program; null for any other instruction.</summary>
+    public static ulong? LamportsFor(string program, SolanaInstruction call)
+    {
+        if (call is not { Program: SolanaPrograms.System, Data: [Create or CreateWithSeed, 0, 0, 0, ..], Accounts.Length: >= 2 })
+            return null;
+        var start = StartOf(call);
+        return call.Data.Length - start == Number + Number + Address && call.AddressAt(start + Number + Number) == program
+            ? call.NumberAt(start)
+            : null;
+    }
 
     /// <summary>Tells the effects; false for any other instruction, and for one with more or fewer bytes.</summary>
     public static bool Read(SolanaInstruction call, SolanaEffects effects)
@@ -27,23 +43,18 @@ internal static class SystemInstructions
         if (call.Data is not [var kind, 0, 0, 0, ..])
             return false;
 
-        // The bytes behind the kind, or behind the base and the seed of an account that has one.
-        var start = kind switch
-        {
-            CreateWithSeed or AllocateWithSeed or AssignWithSeed => BehindSeed(call, Kind + Address),
-            TransferWithSeed => BehindSeed(call, Kind + Number),
-            _ => Kind,
-        };
+        var start = StartOf(call);
         switch (kind, call.Data.Length - start, call.Accounts.Length)
         {
             case (Transfer or WithdrawNonce, Number, >= 2):
-                effects.PaysCoin(call, call.NumberAt(Kind), call[0], call[1]);
+                effects.Pays(effects.Payment(call, call.NumberAt(Kind), call[0], call[1]));
                 return true;
             case (TransferWithSeed, Address, >= 3):
-                effects.PaysCoin(call, call.NumberAt(Kind), call[0], call[2]);
+                effects.Pays(effects.Payment(call, call.NumberAt(Kind), call[0], call[2]));
                 return true;
             case (Create or CreateWithSeed, Number + Number + Address, >= 2):
-                effects.PaysCoin(call, call.NumberAt(start), call[0], call[1]);
+                // The account or its base signs, so it is no mistaken payee.
+                effects.Add(effects.Payment(call, call.NumberAt(start), call[0], call[1]));
 
                 // The new account may be one of the key's own that is still empty.
                 Assigns(call, effects, call[1], call.AddressAt(start + Number + Number), call.NumberAt(start + Number));
@@ -66,11 +77,14 @@ internal static class SystemInstructions
         }
     }
 
-    // Past the end where there is no whole seed.
-    private static int BehindSeed(SolanaInstruction call, int offset) =>
-        call.Data.Length >= offset + Number && call.NumberAt(offset) is <= LongestSeed and var length
-            ? offset + Number + (int)length
-            : int.MaxValue;
+    // The bytes behind the kind, or behind the base and the seed of an account that has one.
+    private static int StartOf(SolanaInstruction call) =>
+        call.Data[0] switch
+        {
+            CreateWithSeed or AllocateWithSeed or AssignWithSeed => call.BehindSeed(Kind + Address),
+            TransferWithSeed => call.BehindSeed(Kind + Number),
+            _ => Kind,
+        };
 
     private static void Assigns(SolanaInstruction call, SolanaEffects effects, string account, string owner, ulong space)
     {

@@ -291,20 +291,7 @@ public sealed class PolicyRules
         ArgumentNullException.ThrowIfNull(reading);
         var judged = new RuleCase(reading, self, ownPayee);
 
-        // What pays nobody still costs a fee, and moves an account's coins to itself.
-        ImmutableArray<Effect> effects = reading.Effects.IsEmpty
-            ?
-            [
-                new Effect
-                {
-                    Kind = EffectKind.Transfer,
-                    Chain = reading.Chain,
-                    Asset = Effect.Coin,
-                    Beneficiary = RuleNames.Self,
-                    Text = "nothing leaves but the fee",
-                },
-            ]
-            : reading.Effects;
+        var effects = reading.Effects.IsEmpty ? [Effect.FeeOnly(reading.Chain)] : reading.Effects;
         foreach (var effect in effects)
         {
             if (_forbids.FirstOrDefault(rule => rule.Stops(effect, judged)) is { } forbids)
