@@ -49,7 +49,13 @@ public sealed record SignedInput(SignInput Input, ReadOnlyMemory<byte> PublicKey
         && asked.Path.Equals(Input.Path)
         && asked.Tweak.GetValueOrDefault() == Input.Tweak.GetValueOrDefault()
         && PublicBytes.Equal(asked.Data.Span, Input.Data.Span)
-        && Equals((request.Subject as SigningSubject.Document)?.Account, Account);
+        && Equals(KeyBelow((request.Subject as SigningSubject.Document)?.Account), KeyBelow(Account));
+
+    // A request may name the same account by a key of another depth.
+    private PublicKey? KeyBelow(ExtendedPublicKey? account) =>
+        account is not null && account.Depth <= Input.Path.Depth && account.Derive(Input.Path.Steps[account.Depth..]).Is(out var key, out _)
+            ? key.PublicKey
+            : null;
 
     private Outcome<PublicKeyInfo> Key(ExpectedSigner signer)
     {
