@@ -77,7 +77,9 @@ public sealed class Reviewer(IVaultGrid grid, TlsIdentity identity, ClusterId cl
             );
         if (!SheetOf(placed).Is(out var payment, out refusal))
             return refusal;
-        if (ClearedInquiries.DoesOf(new(payment, placed)) != ClearedInquiries.DoesOf(new(sheet, status)))
+
+        // One nonce and no other use: a decision on a payee must not pass for one on a sweep.
+        if (payment.Uses is not [_] || ClearedInquiries.DoesOf(new(payment, placed)) != ClearedInquiries.DoesOf(new(sheet, status)))
             return new Refusal(RefusalCode.GridUnverified, "the payment does something else than the inquiry that you cleared");
         return await SignAsync(placed, decision, reason, cancellationToken).ConfigureAwait(false);
     }

@@ -46,7 +46,8 @@ export class Reviewer {
         const sheet = failClosed(`the sheet ${status.id}`, () => readSheet(fromHex(status.sheet)));
         const isDeposit = sheet.kind === 'deposit';
         const isOfItsKind = status.deposit ? isDeposit && sheet.uses.includes(`deposit/${status.deposit.id}`) : !isDeposit;
-        if (!isOfItsKind || sheet.key !== this.key || sheet.hash !== status.id) throw unverified(`the sheet is not of this key's case ${status.id}`);
+        if (!isOfItsKind || sheet.key !== this.key || sheet.hash !== status.id)
+            throw unverified(`the sheet is not of this key's case ${status.id}`);
         return sheet;
     }
 
@@ -60,7 +61,11 @@ export class Reviewer {
         const placed = await this.find(nameOf(status));
         if (!placed || placed.id === status.id)
             throw new VaultGridError('screening.waits', 'it could take no nonce now: clear it once more when it is back in the queue');
-        if (doesOf(this.sheetOf(placed), placed) !== doesOf(sheet, status)) throw unverified('the payment does something else than the inquiry that you cleared');
+
+        // One nonce and no other use: a decision on a payee must not pass for one on a sweep.
+        const payment = this.sheetOf(placed);
+        if (payment.uses.length !== 1 || doesOf(payment, placed) !== doesOf(sheet, status))
+            throw unverified('the payment does something else than the inquiry that you cleared');
         return this.sign(placed, decision, reason);
     }
 
@@ -68,7 +73,8 @@ export class Reviewer {
         const measure = decision === 'block' || decision === 'freeze' ? decision : undefined;
         const verdict = signVerdict(this.identity, id, { clears: decision === 'clear', reason, measure, freeze });
         const after = await this.rest.post<ScreeningStatus>(`${this.path}/verdicts`, verdict);
-        if (!outcomes[decision].includes(after.state)) throw new VaultGridError('state.conflict', `the case is ${after.state}, and stays so`);
+        if (!outcomes[decision].includes(after.state))
+            throw new VaultGridError('state.conflict', `the case is ${after.state}, and stays so`);
         return after;
     }
 }
