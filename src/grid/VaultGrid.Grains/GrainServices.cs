@@ -90,6 +90,7 @@ public static class GrainServices
         services.AddSingleton<RequestFiling>();
         services.AddSingleton<ApprovalGathering>();
         services.AddSingleton<RequestScreening>();
+        services.AddSingleton<SweepGroundsFinder>();
         services.AddSingleton<RequestAttempts>();
         services.AddSingleton<IndirectSigning>();
         services.AddSingleton<SessionJournals>();

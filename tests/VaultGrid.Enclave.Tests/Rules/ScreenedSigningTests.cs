@@ -6,7 +6,7 @@ namespace VaultGrid.Enclave.Tests;
 /// <summary>Under <c>screened by</c> each enclave needs a fresh verdict on just what it signs, whoever holds the key.</summary>
 public sealed class ScreenedSigningTests : IAsyncLifetime
 {
-    private const string Account = "m/44/60/0/0/7";
+    private const string Account = "m/44/60/0/0/7000000";
 
     private static readonly string[] Signers = ["1/1", "2/1"];
 
@@ -65,6 +65,46 @@ public sealed class ScreenedSigningTests : IAsyncLifetime
         await SignsAsync(Asked(paid, isOwnCall, honest));
 
         await RefusesAsync(RefusalCode.ScreeningWaits, Asked(Transaction(nonce: 1), isOwnCall, honest));
+    }
+
+    [Theory, InlineData(false), InlineData(true)]
+    public async Task Sweep_needs_a_verdict_on_its_own_address_amount_and_nonce(bool isShared)
+    {
+        await CreateAsync(isShared, screensSweeps: true);
+        var sweep = Transaction();
+        var mark = new SweepMark(_key.Policy.Hash(), StaysInKey: false);
+        var honest = Vouch(SheetOf(sweep), mark);
+        Approval[][] lies =
+        [
+            [],
+            [Clear(sweep)],
+            [Vouch(SheetOf(Transaction(nonce: 1)), mark)],
+            [Vouch(SheetOf(Transaction(wei: 2)), mark)],
+            [Vouch(SheetOf(sweep) with { Paths = ["m/44/60/0/0/7000001"] }, mark)],
+            [Vouch(SheetOf(sweep), mark with { Policy = default })],
+            [Vouch(SheetOf(sweep), mark with { StaysInKey = true })],
+        ];
+
+        foreach (var lie in lies)
+            await RefusesAsync(RefusalCode.ScreeningWaits, Asked(sweep, isOwnCall: true, lie));
+        await SignsAsync(Asked(sweep, isOwnCall: true, honest));
+        await SignsAsync(Asked(Transaction(price: 200), isOwnCall: true, honest));
+
+        // A cancellation moves nothing, and a return has approvals.
+        await SignsAsync(Asked(Transaction(wei: 0), isOwnCall: true));
+        await SignsAsync(Asked(sweep, isOwnCall: false));
+
+        Approval Vouch(ScreeningSheet sheet, SweepMark marked) =>
+            _screen.Judge((sheet with { Uses = [.. sheet.Uses, $"{marked}"] }).Hash(), Now);
+    }
+
+    [Fact]
+    public async Task Policy_of_version_6_has_sweeps_signed_without_a_verdict()
+    {
+        await CreateAsync(isShared: false, screensSweeps: false);
+
+        Assert.Contains("\"v\":6", System.Text.Encoding.UTF8.GetString(_key.Policy.ToUtf8()), StringComparison.Ordinal);
+        await SignsAsync(Asked(Transaction(), isOwnCall: true));
     }
 
     [Theory, InlineData(false), InlineData(true)]
@@ -165,6 +205,12 @@ public sealed class ScreenedSigningTests : IAsyncLifetime
                 MaxPriorityFeePerGas = 1,
             }.EncodeUnsigned()
         );
+
+    private Task CreateAsync(bool isShared, bool screensSweeps) => CreateAsync(isShared, policy =>
+        {
+            policy = Ruled.With(policy, "permit transfer with 1 of desk", "permit transfer fee-total 1 ETH in 1d by payouts");
+            return policy with { Rules = policy.Rules!.WithDepositScreener("screen").Value.WithScreenedSweeps(screensSweeps) };
+        });
 
     private async Task CreateAsync(bool isShared, Func<KeyPolicy, KeyPolicy>? change = null)
     {

@@ -84,6 +84,7 @@ public sealed class TypeScriptTests(WalletGrid grid, InstalledPackage package) :
             $"REVIEWER={Path.Combine(grid.Local.Ceremony.Directory, "carol")}",
             $"SCREENER={files}"
         );
+        await NodeAsync("sweeps.test.js", $"SCREENER={files}");
     }
 
     [Fact]

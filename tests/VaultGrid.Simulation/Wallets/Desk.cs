@@ -86,7 +86,7 @@ internal sealed class Desk : IDisposable
                     []
                 )
                 .Value.WithDepositScreener(IsScreened ? "screen" : null)
-                .Value,
+                .Value.WithScreenedSweeps(true),
         };
 
     public AccountOpening OpeningOf(string account)

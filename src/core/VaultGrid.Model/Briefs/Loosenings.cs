@@ -59,6 +59,8 @@ public static class Loosenings
             yield return Of("screening", $"deposits are no longer screened by {screener}");
         foreach (var reviewer in after.Reviewers.Except(before.Reviewers))
             yield return Of("screening", $"{reviewer} alone may clear payments and deposits in any screener's place");
+        if (before.ScreensSweeps && after is { ScreensSweeps: false, DepositScreener: not null })
+            yield return Of("screening", "sweeps no longer need the screener's verdict");
         foreach (var group in after.Groups)
         {
             if (before.Groups.Any(old => old.Name == group.Name && group.Members.Except(old.Members).Any()))

@@ -143,6 +143,7 @@ public sealed record KeyPolicy
 
     private bool NeedsVersion7 =>
         !Kept.IsEmpty
+        || Rules is { ScreensSweeps: true }
         || !Lifts.IsEmpty
         || !OwnPasskeys.IsEmpty
         || Rules is { Reviewers.IsEmpty: false } or { BlockedBelow.IsEmpty: false }
@@ -199,6 +200,8 @@ public sealed record KeyPolicy
             writer.AddAll(DustBounds.Member, Rules.BlockedBelow);
         if (Rules?.DepositScreener is { } screener)
             writer.Add("depositScreener", (object)screener);
+        if (Rules is { ScreensSweeps: true })
+            writer.Add("sweeps", (object)"screened");
         if (Rules is { Reviewers.IsEmpty: false })
             writer.AddAll(ReviewerList.Member, Rules.Reviewers);
         Passkeys?.AddTo(writer);

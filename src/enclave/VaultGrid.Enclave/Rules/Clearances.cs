@@ -37,7 +37,10 @@ internal sealed class Clearances(EnclaveClock clock, CertificateGate certificate
         if (!HasScreeners(key) || !approvals.Any(VerdictStatement.IsClearance))
             return asker;
 
-        asker = asker with { Sheet = ScreeningSheet.Of(key.Hash, reading(), request).Hash() };
+        var sheet = request is null
+            ? SweepMark.SheetOfCall(key.Hash, key.Policies.Current, reading())
+            : ScreeningSheet.Of(key.Hash, reading(), request);
+        asker = asker with { Sheet = sheet.Hash() };
         var before = _admitted.Find(asker.Sheet)?.ClearedBy ?? [];
         foreach (var clearance in approvals.Where(VerdictStatement.IsClearance))
         {

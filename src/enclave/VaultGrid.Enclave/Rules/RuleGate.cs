@@ -88,6 +88,7 @@ internal sealed class RuleGate(LimitKeeper limits, KeySigner signer, NonceKeeper
             Approvers = asker.Approvers,
             Caller = asker.Caller?.Identity.Name,
             ClearedBy = asker.ClearedBy,
+            SweepScreener = asker.Caller is not null && SweepMark.IsNeeded(key.Rules, reading) ? key.Rules.DepositScreener : null,
             Now = default,
             Since = permit => key.Waiting.Since(NameOf(asker, permit)),
         };

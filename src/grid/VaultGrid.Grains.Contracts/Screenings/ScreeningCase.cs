@@ -52,6 +52,10 @@ public sealed record ScreeningCase
     [Id(11)]
     public long Version { get; init; }
 
+    /// <summary>Of a sweep that waits, in listings alone: it is never stored, so a deposit that is frozen meanwhile drops out.</summary>
+    [Id(20)]
+    public SweepGrounds? Sweep { get; init; }
+
     /// <summary>Its place in listings, which are in the order of asking.</summary>
     public string Place() => FormattableString.Invariant($"{Screening.Asked.ToUnixTimeMilliseconds():D15}-{Screening.Id}");
 }

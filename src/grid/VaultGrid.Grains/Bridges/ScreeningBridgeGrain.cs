@@ -11,6 +11,7 @@ internal sealed class ScreeningBridgeGrain(
     ScreeningDesk screenings,
     VerdictIntake verdicts,
     CaseLookup cases,
+    SweepGroundsFinder sweeps,
     TimeProvider time
 ) : Grain, IScreeningBridgeGrain
 {
@@ -25,7 +26,7 @@ internal sealed class ScreeningBridgeGrain(
     ) => admission.RunAsync<WalletPage<ScreeningCase>>(Door, async () =>
         {
             var listed = await screenings.Store.ListAsync(key, state, after ?? "", limit + 1, time.GetUtcNow(), cancellationToken);
-            return WalletPages.Cut(listed, limit, one => one.Place());
+            return await sweeps.AddToAsync(WalletPages.Cut(listed, limit, one => one.Place()), cancellationToken);
         });
 
     public Task<Answer<WalletPage<ScreeningCase>>> FindAsync(Hash256 key, string name, CancellationToken cancellationToken) =>

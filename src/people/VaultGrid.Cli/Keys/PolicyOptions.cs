@@ -82,7 +82,7 @@ internal sealed class PolicyOptions(bool isFirst) : OptionGroup
             Algorithms = algorithms.IsEmpty ? policy.Algorithms : algorithms,
             Paths = run.IsGiven(_paths) ? PolicyInputs.ReadPaths(run.Get(_paths)) : policy.Paths,
             Permissions = run.IsGiven(_clients) ? PermitOption.Read(run.Get(_clients), kind) : policy.Permissions,
-            Rules = run.Get(Rules) is { } file ? RuleFile.Read(file) : policy.Rules,
+            Rules = run.Get(Rules) is { } file ? RuleFile.Read(file, policy.Rules) : policy.Rules,
             Refresh = run.Get(Refresh) ?? policy.Refresh,
         };
     }

@@ -25,6 +25,10 @@ internal static class NewRules
         Check(run, file ?? "", mistakes, kept);
         if (file is not null && policy.Rules is { } rules)
             NoteDoubts(run, rules);
+        if (file is not null && policy.Rules is { DepositScreener: { } screener, ScreensSweeps: false })
+            run.Screen.Progress(
+                $"note: enclaves sign sweeps without a verdict; once '{screener}' and the sweeper are newer than 0.4.0, write 'sweeps screened'"
+            );
     }
 
     /// <summary>Checks rules that belong to no policy.</summary>

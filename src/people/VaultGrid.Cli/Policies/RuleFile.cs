@@ -15,14 +15,15 @@ internal static class RuleFile
         List = "list",
         Group = "group",
         Descriptor = "descriptor",
+        Sweeps = "sweeps",
         Cases = "cases",
         Deposits = "deposits";
 
     /// <summary>Reads a file; whatever is wrong is told with its line.</summary>
-    public static PolicyRules Read(string path) => Parse(InputFile.Text(path), path);
+    public static PolicyRules Read(string path, PolicyRules? inForce = null) => Parse(InputFile.Text(path), path, inForce);
 
     /// <summary>Reads the text of one.</summary>
-    public static PolicyRules Parse(string text, string path)
+    public static PolicyRules Parse(string text, string path, PolicyRules? inForce = null)
     {
         var (rules, tokens, addresses, groups) = (
             new List<PolicyRule>(),
@@ -34,6 +35,7 @@ internal static class RuleFile
         var reviewers = new List<string>();
         string? screener = null;
         var dust = new List<RuleAmount>();
+        bool? screensSweeps = null;
         foreach (var (where, words) in CommentedLines.Of(text, path, RefusalCode.PolicyMalformed))
         {
             var end = words.IndexOf(' ', StringComparison.Ordinal);
@@ -55,6 +57,11 @@ internal static class RuleFile
                             ? group
                             : throw Wrong(where, "a group has its name and the numbers of its administrators: group desk 1 2 3")
                     );
+                    break;
+                case Sweeps:
+                    if (screensSweeps is not null || rest.Trim() is not ("screened" or "unscreened"))
+                        throw Wrong(where, "one line says either 'sweeps screened' or 'sweeps unscreened'");
+                    screensSweeps = rest.Trim() == "screened";
                     break;
                 case Cases:
                     if (rest.Split([' ', ','], StringSplitOptions.RemoveEmptyEntries) is not ["reviewed", "by", .. [_, ..] names])
@@ -83,12 +90,18 @@ internal static class RuleFile
             }
         }
 
+        if (screensSweeps is true && screener is null)
+            throw Wrong(path, "'sweeps screened' needs a line that names the screener: deposits screened by screen");
+
+        // A desk whose sweeps are unscreened may still run programs that can't read the newer policy.
+        screensSweeps ??= inForce is not { DepositScreener: not null, ScreensSweeps: false };
         return PolicyRules
             .CreateWithPrices(rules, tokens, addresses, groups, descriptors, prices)
             .Then(all => all.WithDepositScreener(screener))
             .Then(all => all.WithReviewers(reviewers))
             .Then(all => all.WithBlockedBelow(dust))
-            .OrEnd(path);
+            .OrEnd(path)
+            .WithScreenedSweeps(screensSweeps.Value);
     }
 
     /// <summary>Writes what <see cref="Parse"/> reads.</summary>
@@ -107,6 +120,8 @@ internal static class RuleFile
             text.Append($"{Descriptor} {descriptor}\n");
         if (rules.DepositScreener is { } screener)
             text.Append($"{Deposits} screened by {screener}\n");
+        if (rules is { DepositScreener: not null, ScreensSweeps: false })
+            text.Append($"{Sweeps} unscreened\n");
         if (!rules.Reviewers.IsEmpty)
             text.Append($"{Cases} reviewed by {string.Join(", ", rules.Reviewers)}\n");
         foreach (var bound in rules.BlockedBelow)

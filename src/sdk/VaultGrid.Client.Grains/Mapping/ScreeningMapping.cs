@@ -21,6 +21,12 @@ internal static class ScreeningMapping
             Screeners = found.Screening.Screeners,
             Sheet = found.Sheet,
             Effects = found.Effects,
+            Sweep = found.Sweep is { } sweep
+                ? new SweepEvidence(
+                    sweep.Policy,
+                    [.. sweep.Deposits.Select(ToStatus).Select(one => new JudgedSheet(one.Sheet, one.Verdicts))]
+                )
+                : null,
             Account = found.Account,
             Payment = found.Payment,
             Purpose = found.Purpose,

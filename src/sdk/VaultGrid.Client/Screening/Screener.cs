@@ -1,8 +1,8 @@
 namespace VaultGrid.Client;
 
 /// <summary>
-/// Follows what waits for this client's verdict on one key, and signs what a function of yours answers (docs/screening.md). It stores
-/// nothing, and several may run at once.
+/// Follows what waits for this client's verdict on one key, and signs what a function of yours answers (docs/screening.md). It checks
+/// sweeps by itself. Several may run at once, with one <see cref="BookDirectory"/>.
 /// </summary>
 public sealed class Screener
 {
@@ -16,6 +16,7 @@ public sealed class Screener
     private readonly ClusterId _cluster;
     private readonly Hash256 _key;
     private readonly ClearedInquiries _inquiries = new();
+    private SweepBook _book = new(directory: null);
 
     /// <summary>For a key by its hash, in a cluster that holds it.</summary>
     public Screener(IVaultGrid grid, TlsIdentity identity, ClusterId cluster, Hash256 key)
@@ -26,6 +27,14 @@ public sealed class Screener
 
     /// <summary>The clock that dates verdicts and times the pauses.</summary>
     public TimeProvider Time { get; init; } = TimeProvider.System;
+
+    /// <summary>Where it notes the sweeps that it has cleared. Set it before <see cref="RunAsync"/>.</summary>
+    /// <remarks>Null keeps them in memory: after each restart, a hostile silo can then use old clearances once more.</remarks>
+    public string? BookDirectory
+    {
+        get => _book.Directory;
+        set => _book = new SweepBook(value);
+    }
 
     /// <summary>
     /// For the key of an account, and so for all accounts of that key. A key without accounts is named as in <c>1/sol</c>.
@@ -146,7 +155,9 @@ public sealed class Screener
             if (sheet.Key != _key)
                 return new Refusal(RefusalCode.GridUnverified, "its sheet is of another key");
             var item = new ScreeningItem(sheet, status);
-            var verdict = _inquiries.Take(item, Time.GetUtcNow());
+            var verdict = SweepMark.Of(sheet) is { StaysInKey: true }
+                ? ScreeningAnswer.Clear("a sweep of cleared deposits")
+                : _inquiries.Take(item, Time.GetUtcNow());
             if (
                 verdict is null
                 && !(await JudgeAsync(item, judge, room, cancellationToken).ConfigureAwait(false)).Is(out verdict, out unread)
@@ -185,6 +196,8 @@ public sealed class Screener
         CancellationToken cancellationToken
     )
     {
+        if (clears && SweepCheck.Admit(item.Sheet, item.Status.Sweep, _book) is { } uncovered)
+            return uncovered;
         var statement = VerdictStatement.For(item.Sheet.Hash(), clears, Time.GetUtcNow(), verdict.Reason);
         if (clears)
             _inquiries.Add(item, verdict, statement.Time);

@@ -21,6 +21,9 @@ public sealed record ScreeningStatus
     /// <summary>What it does, in plain words.</summary>
     public required IReadOnlyList<string> Effects { get; init; }
 
+    /// <summary>Of a sweep that waits: what its screener verifies.</summary>
+    public SweepEvidence? Sweep { get; init; }
+
     /// <summary>The wallet's account; left out for a request or call beside the wallet.</summary>
     public string? Account { get; init; }
 

@@ -46,6 +46,8 @@ public static class PolicySummary
 
             if (rules.DepositScreener is { } screener)
                 lines.Add(new SummaryLine("deposits", $"held until {screener} has cleared them"));
+            if (rules.ScreensSweeps)
+                lines.Add(new SummaryLine("sweeps", $"each needs the verdict of {rules.DepositScreener}"));
             if (!rules.Reviewers.IsEmpty)
                 lines.Add(new SummaryLine("cases", $"{string.Join(" or ", rules.Reviewers)} may decide in any screener's place"));
             lines.AddRange(rules.BlockedBelow.Select(bound => new SummaryLine("refused deposits", $"blocked below {bound}")));

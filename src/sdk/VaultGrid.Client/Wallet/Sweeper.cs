@@ -166,7 +166,12 @@ public sealed class Sweeper
         _payer.Policy.Rules?.DepositScreener is null
         || (
             PaymentCheck.Read(from, transaction, _payer.Tokens).Is(out var read, out _)
-            && SweepClearance.Covers(_payer.Policy, Account.Key!.Value, sweep, read.Reading, spendsCoins: Family.SweepsWithinAccount)
+            && SweepClearance.CoverOf(
+                ScreeningSheet.Of(Account.Key!.Value, read.Reading, request: null),
+                _payer.Policy,
+                (sweep.Clearances ?? []).Select(one => new JudgedSheet(one.Sheet, one.Verdicts))
+            )
+                is not null
         );
 
     private DerivationPath? DepositPathOf(SweepStatus sweep) =>

@@ -45,7 +45,7 @@ internal sealed class ScreenedAccount(SweepSite site, SweptAccount swept, OwnCal
         policy = policy with
         {
             Permissions = [.. policy.Permissions, KeyGrant.For(screening.Screener.Certificate, KeyOperations.Sign)],
-            Rules = policy.Rules!.WithDepositScreener(holdsDeposits ? ListScreener.Name : null).Value,
+            Rules = policy.Rules!.WithDepositScreener(holdsDeposits ? ListScreener.Name : null).Value.WithScreenedSweeps(true),
         };
         if (isReviewed)
             policy = policy with

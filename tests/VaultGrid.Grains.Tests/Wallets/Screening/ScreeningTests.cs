@@ -44,6 +44,8 @@ public sealed partial class ScreeningTests(ScreeningSite screening) : IClassFixt
         account.StartScreener();
         await DepositAsync(account, await account.Swept.AddressOfAsync("alice"));
         await account.Swept.UntilFinalAsync(1);
+        if (!isBitcoin)
+            await SignOwnSweepAsync(account, "alice");
         var sweep = await Wait.ForAsync("its transfer is ordered", async () =>
             (await Site.Wallet.SweepAsync(account.Name, account.Swept.Order, Cancellation)).Value.Items is [{ Transfer: not null } one]
                 ? one
@@ -75,10 +77,22 @@ public sealed partial class ScreeningTests(ScreeningSite screening) : IClassFixt
         }
 
         await account.Swept.SweepUntilAsync(SweepStates.Final);
+        var cleared = await account.ScreeningsAsync(ScreeningStates.Cleared);
+        Assert.Contains(cleared, one => SweepMark.Of(ScreeningSheet.Parse(one.Sheet.Span).Value) is { StaysInKey: true });
     }
 
-    // An own call beside the wallet, which the silo takes for cleared.
-    private async Task<Refusal?> CallUnderAsync(ScreenedAccount account, string to, ulong nonce, Func<Hash256, ScreeningVerdict?> verdict)
+    // As a program does that builds its own transactions. It is never sent.
+    private async Task SignOwnSweepAsync(ScreenedAccount account, string customer)
+    {
+        var path = (await Site.Wallet.GetAddressAsync(account.Name, customer, null, Cancellation)).Value.Path;
+        await Wait.ForAsync("a sweep beside the wallet is signed", async () =>
+        {
+            var call = CallToPay(account, path, account.Status.Address, nonce: 0, DerivationPath.Parse(account.Status.Path).Value);
+            return (await Site.Grid.Client.ExecuteApprovedAsync(call, [], Cancellation)).Is(out var signed, out _) ? signed : null;
+        });
+    }
+
+    private RequestSubmission CallToPay(ScreenedAccount account, string path, string to, ulong nonce, DerivationPath? payeePath = null)
     {
         var transaction = new Eip1559Transaction
         {
@@ -91,8 +105,8 @@ public sealed partial class ScreeningTests(ScreeningSite screening) : IClassFixt
             MaxPriorityFeePerGas = 1,
         }.EncodeUnsigned();
         var subject = new SigningSubject.Document(SigningAlgorithm.EthereumTransaction, Hash256.Sha256(transaction));
-        var asked = new SubjectParameters(subject, DerivationPath.Parse(account.Status.Path).Value);
-        var call = OwnCall.ToSign(
+        var asked = new SubjectParameters(subject with { PayeePath = payeePath }, DerivationPath.Parse(path).Value);
+        return OwnCall.ToSign(
             Site.Grid.Identity,
             account.Status.Key!.Value,
             account.Status.Clusters,
@@ -100,6 +114,12 @@ public sealed partial class ScreeningTests(ScreeningSite screening) : IClassFixt
             transaction,
             DateTimeOffset.UtcNow
         );
+    }
+
+    // An own call beside the wallet, which the silo takes for cleared.
+    private async Task<Refusal?> CallUnderAsync(ScreenedAccount account, string to, ulong nonce, Func<Hash256, ScreeningVerdict?> verdict)
+    {
+        var call = CallToPay(account, account.Status.Path, to, nonce);
         var calling = Site.Grid.Client.ExecuteApprovedAsync(call, [], Cancellation);
 
         var waiting = await Wait.ForAsync("the call waits", async () =>

@@ -75,11 +75,14 @@ public sealed class PolicyRules
     /// <summary>What its tokens are worth in one unit of money, in ordinal order.</summary>
     public ImmutableArray<PolicyPrice> Prices { get; }
 
-    /// <summary>The client, by name, who must clear each deposit of the key's accounts. Enclaves don't read it.</summary>
+    /// <summary>The client, by name, who must clear each deposit of the key's accounts.</summary>
     public string? DepositScreener { get; }
 
     /// <summary>Refused deposits below these amounts are blocked at once. In ordinal order, and at most one for each token.</summary>
     public ImmutableArray<RuleAmount> BlockedBelow { get; private set; } = [];
+
+    /// <summary>True where enclaves need the deposit screener's verdict on each sweep (<see cref="SweepMark"/>).</summary>
+    public bool ScreensSweeps { get; private set; }
 
     /// <summary>The clients who screen payments or deposits, by name, in ordinal order.</summary>
     public ImmutableArray<string> Screeners { get; }
@@ -171,7 +174,16 @@ public sealed class PolicyRules
             : new PolicyRules(Rules, Tokens, Addresses, Groups, Descriptors, Prices, name, Lookups)
             {
                 BlockedBelow = name is null ? [] : BlockedBelow,
+                ScreensSweeps = name is not null && ScreensSweeps,
             }.WithReviewers(Reviewers);
+
+    /// <summary>The same rules with or without <see cref="ScreensSweeps"/>, which only rules with a screener of deposits have.</summary>
+    public PolicyRules WithScreenedSweeps(bool areScreened)
+    {
+        var copy = (PolicyRules)MemberwiseClone();
+        copy.ScreensSweeps = areScreened && DepositScreener is not null;
+        return copy;
+    }
 
     /// <summary>The same rules with these <see cref="Reviewers"/>; <c>policy.malformed</c> where nothing is screened.</summary>
     public Outcome<PolicyRules> WithReviewers(IEnumerable<string> names)
@@ -185,7 +197,7 @@ public sealed class PolicyRules
     public Outcome<PolicyRules> With(IEnumerable<NamedAddress> addresses, IEnumerable<PolicyPrice> prices) =>
         CreateWithPrices(Rules, Tokens, addresses, Groups, Descriptors, prices)
             .Then(all => all.WithDepositScreener(DepositScreener))
-            .Then(all => all.WithReviewers(Reviewers))
+            .Then(all => all.WithScreenedSweeps(ScreensSweeps).WithReviewers(Reviewers))
             .Then(all => all.WithBlockedBelow(BlockedBelow));
 
     /// <summary>The same rules with these <see cref="BlockedBelow"/>; <c>policy.malformed</c> where one is no amount of a token.</summary>
@@ -225,6 +237,9 @@ public sealed class PolicyRules
         var isNewest = reader.Version >= KeyPolicy.VersionWithScreening;
         var prices = isNewest ? reader.All<PolicyPrice>("prices", PolicyPrice.TryParse, NameLimit) : [];
         var screener = isNewest && reader.Has("depositScreener") ? reader.Text("depositScreener") : null;
+        var screensSweeps = screener is not null && reader.Has("sweeps");
+        if (screensSweeps && reader.Text("sweeps") != "screened")
+            reader.Fail("'sweeps' is \"screened\", or left out");
         var reviewers = ReviewerList.Take(reader);
         var dust = DustBounds.Take(reader);
         if (reader.Failed)
@@ -249,7 +264,7 @@ public sealed class PolicyRules
             || !made.Prices.SequenceEqual(prices)
         )
             reader.Fail("rules, tokens, addresses, groups, descriptors and prices stand in ordinal order, each once");
-        return made;
+        return made.WithScreenedSweeps(screensSweeps);
     }
 
     /// <summary>Why these rules can't stand in a policy; null where they can.</summary>

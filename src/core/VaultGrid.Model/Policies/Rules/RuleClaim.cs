@@ -14,6 +14,9 @@ public sealed record RuleClaim
     /// <summary>The names of the screeners who have cleared the signature.</summary>
     public ImmutableArray<string> ClearedBy { get; init; } = [];
 
+    /// <summary>The screener who must have cleared it under any permit, since it is a sweep (<see cref="SweepMark"/>).</summary>
+    public string? SweepScreener { get; init; }
+
     /// <summary>Now.</summary>
     public required DateTimeOffset Now { get; init; }
 

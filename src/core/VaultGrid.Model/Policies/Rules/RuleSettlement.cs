@@ -37,6 +37,19 @@ public sealed class RuleSettlement
     {
         ArgumentNullException.ThrowIfNull(claim);
         ArgumentNullException.ThrowIfNull(hasRoom);
+        var verdict = DecideByPermits(claim, hasRoom);
+        if (claim.SweepScreener is not { } screener || claim.ClearedBy.Contains(screener))
+            return verdict;
+        return verdict switch
+        {
+            RuleVerdict.Admitted => new RuleVerdict.Unscreened([screener]),
+            RuleVerdict.Unscreened others => new RuleVerdict.Unscreened([.. others.Screeners.Union([screener])]),
+            _ => verdict,
+        };
+    }
+
+    private RuleVerdict DecideByPermits(RuleClaim claim, Func<LimitUse, bool> hasRoom)
+    {
         var verdict = Decide(claim, hasRoom, _ => true);
         if (verdict is not RuleVerdict.Admitted admitted)
             return verdict;

@@ -57,6 +57,8 @@ internal sealed class RequestScreening(IGrainFactory grains, ScreeningDesk scree
         let clearance = verdict.StatementOn(screening!.Id).ToApproval(verdict.Certificate, verdict.Signature.Span)
         select new GivenApproval(clearance.Certificate, clearance.Signature);
 
+    private static string? PurposeOf(ScreeningSheet sheet) => SweepMark.Of(sheet) is null ? null : "sweeps deposits";
+
     // The enclave names who is lacking beside those that were brought. A refusal stands for a request that was there when it was given.
     private static Screening Narrowed(Screening all, Screening? brought, Refusal waits, RequestReport report)
     {
@@ -99,18 +101,20 @@ internal sealed class RequestScreening(IGrainFactory grains, ScreeningDesk scree
 
         if (!SigningReader.Read(subject, sign.Path, document.Span, rules.Book).Is(out var reading, out _))
             return null;
-        var sheet = ScreeningSheet
-            .Of(sign.Key, spent is null ? reading : spent with { Effects = reading.Effects }, stored.Document)
-            .ToBytes();
-        ImmutableArray<string> screeners = [.. rules.Rules.Select(rule => rule.Screener).OfType<string>().Distinct()];
+        var sheet = CallDocument.Is(report.Request.Span)
+            ? SweepMark.SheetOfCall(sign.Key, policy, reading)
+            : ScreeningSheet.Of(sign.Key, spent is null ? reading : spent with { Effects = reading.Effects }, stored.Document);
+        var screeners = SweepMark.Of(sheet) is null
+            ? [.. rules.Rules.Select(rule => rule.Screener).OfType<string>().Distinct()]
+            : rules.Screeners;
         return new ScreeningCase
         {
-            Screening = new Screening(ScreeningSheet.HashOf(sheet), screeners, time.GetUtcNow()),
-            Sheet = sheet,
+            Screening = new Screening(sheet.Hash(), screeners, time.GetUtcNow()),
+            Sheet = sheet.ToBytes(),
             Key = sign.Key,
             Clusters = stored.Clusters,
             Effects = [.. reading.Effects.Select(effect => effect.Text)],
-            Purpose = sign.Purpose is "" ? null : sign.Purpose,
+            Purpose = sign.Purpose is "" ? PurposeOf(sheet) : sign.Purpose,
             Request = stored.Id,
             Expires = !rules.Reviewers.IsEmpty && CallDocument.Is(report.Request.Span) ? sign.Expires + ReviewTime : sign.Expires,
         };

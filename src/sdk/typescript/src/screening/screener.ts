@@ -7,6 +7,8 @@ import { type Rest, route } from '../rest.js';
 import { signStatement } from '../tls/certificates.js';
 import { type Identity, nameOf } from '../tls/identity.js';
 import { readSheet, type Sheet } from './sheet.js';
+import { SweepBook } from './sweep-book.js';
+import { admitSweep, sweepMarkOf } from './sweeps.js';
 import { WaitingCases } from './waiting.js';
 
 const [atOnce, poll, pause, reasonLimit] = [32, 200, 5000, 200];
@@ -22,11 +24,13 @@ export type Judge = (sheet: Sheet, status: ScreeningStatus) => ScreeningAnswer |
 
 export interface ScreenerOptions {
     signal?: AbortSignal;
+    /** Where it notes the sweeps that it has cleared. Without it, a hostile silo can use old clearances once more after each restart. */
+    bookDirectory?: string;
     /** Hears why a verdict was not given, or the grid was not read. That is tried again after a few seconds. Default: `console.error`. */
     onTrouble?: (error: unknown) => void;
 }
 
-/** Follows what waits for this client's verdict on one key (docs/screening.md). It stores nothing, and several may run at once. */
+/** Follows what waits for this client's verdict on one key (docs/screening.md). Several may run at once, with one `bookDirectory`. */
 export class Screener {
     private readonly path: string;
     private readonly name: string;
@@ -34,6 +38,7 @@ export class Screener {
     // Each cleared inquiry clears its own payment once: a provider is asked once, and one answer gets no second signature.
     private inquiries: { hash: string; does: string; answer: ScreeningAnswer; at: number }[] = [];
     private judging = 0;
+    private book = new SweepBook();
 
     /** @internal */
     constructor(
@@ -47,7 +52,8 @@ export class Screener {
     }
 
     /** Answers until the signal ends it. `judge` runs for up to 32 sheets at a time, and may be asked about a payment again. */
-    async run(judge: Judge, { signal, onTrouble = console.error }: ScreenerOptions = {}): Promise<void> {
+    async run(judge: Judge, { signal, bookDirectory, onTrouble = console.error }: ScreenerOptions = {}): Promise<void> {
+        if (bookDirectory) this.book = new SweepBook(bookDirectory);
         const rest = (time: number): Promise<unknown> => sleep(time, undefined, { signal }).catch(() => undefined);
         const [begun, ended] = [new Set<string>(), [] as string[]];
         const answered: string[] = [];
@@ -89,6 +95,7 @@ export class Screener {
         } catch (error) {
             return Promise.reject(error);
         }
+        if (sweepMarkOf(sheet)?.staysInKey) return this.sign(sheet, status, { verdict: 'clear', reason: 'a sweep of cleared deposits' });
         const earlier = this.takeInquiry(sheet, status);
         if (earlier) return this.sign(sheet, status, earlier);
         if (this.judging >= atOnce) return undefined;
@@ -109,6 +116,7 @@ export class Screener {
         if (answer?.verdict === 'later') return false;
         if (answer?.verdict !== 'clear' && answer?.verdict !== 'refuse') throw new TypeError("a verdict is 'clear', 'refuse' or 'later'");
         const clears = answer.verdict === 'clear';
+        if (clears) admitSweep(sheet, status.sweep, this.book);
         if (clears && sheet.kind === 'inquiry')
             this.inquiries = this.inquiries
                 .filter((one) => one.hash !== sheet.hash)
