@@ -23,7 +23,13 @@ internal sealed class ScreeningReturnCommand()
         if (_following.IsOwnCall(run))
             throw CommandEndedException.Usage("a return takes approvals: leave --own-call out");
         _following.Check(run);
-        var refused = await ScreeningCommands.FindAsync(run, run.Get(_account), run.Get(_deposit), ScreeningStates.Refused);
+        var refused = await ScreeningCommands.FindAsync(
+            run,
+            run.Get(_account),
+            run.Get(_deposit),
+            ScreeningStates.Refused,
+            ScreeningStates.Blocked
+        );
         var (payer, deposit) = (refused.Payer!, refused.Deposit!);
         var order = new PaymentOrder
         {

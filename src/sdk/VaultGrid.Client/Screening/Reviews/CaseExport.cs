@@ -45,7 +45,7 @@ public sealed record CaseExport(ClusterId Cluster, Hash256 Key)
         {
             { Kind: SheetKind.Deposit } => "deposit",
             { Kind: SheetKind.Inquiry } => "inquiry",
-            _ => "payment",
+            _ => SweepMark.Of(sheet) is null ? "payment" : "sweep",
         };
 
     /// <summary>A verdict as a line of its case's history.</summary>
