@@ -133,6 +133,7 @@ fuzz: ## throw bytes at every parser for HOURS hours (1); what it finds lands in
 	@eng/setup test
 	@eng/build
 	@VAULTGRID_FUZZ_HOURS=$(HOURS) eng/only VaultGrid.Enclave.Tests -class '*FuzzTests'
+	@VAULTGRID_FUZZ_HOURS=$(HOURS) eng/only VaultGrid.Cli.Tests -class '*ListFuzzTests'
 
 mutate: ## change the code of Model and of the enclave's checks, and see whether a test notices
 	@eng/setup test

@@ -173,6 +173,24 @@ backend:
     requests: { cpu: 100m, memory: 128Mi }
     limits: { memory: 512Mi }
 
+# `vaultgrid screener`, with its client's files in the Secret `screener`: docs/screening.md.
+screener:
+  enabled: false
+  # Such as [1/exchange].
+  keys: []
+  # The source of the volume `lists`, such as { persistentVolumeClaim: { claimName: lists } }, and the files in it.
+  volume: {}
+  lists: [SDN.XML]
+  maxAge: 7d
+  # It fetches nothing. Containers of yours that download into that volume, and network rules for them.
+  containers: []
+  egress: []
+  # The claim for its state, and its resources.
+  size: 1Gi
+  resources:
+    requests: { cpu: 100m, memory: 128Mi }
+    limits: { memory: 1Gi }
+
 monitoring:
   # A PodMonitor and the alert rules, for the Prometheus Operator.
   enabled: false

@@ -1,7 +1,5 @@
 using System.CommandLine;
 using VaultGrid.Client;
-using VaultGrid.ListScreener;
-using VaultGrid.Model;
 using VaultGrid.Samples;
 
 var account = new Argument<string>("ACCOUNT")
@@ -9,19 +7,30 @@ var account = new Argument<string>("ACCOUNT")
     Description = "An account of the key whose payments and deposits are screened, or the key as CLUSTER/NAME",
 };
 var file = new Argument<string>("LIST") { Description = "A text file with the addresses to refuse; it is read again when it changes" };
+var maxAge = new Option<ushort>("--max-age")
+{
+    Description = "Clear nothing on a list that is more days old",
+    DefaultValueFactory = _ => (ushort)new ListScreeningOptions().MaxAge.Days,
+};
 var command = new RootCommand("Screens against a list in a file. The variables of the command line name the grid and the screener.")
 {
     account,
     file,
+    maxAge,
 };
 command.SetAction(
     (given, stop) =>
         SampleProgram.RunAsync(
             async (grid, identity, _) =>
             {
-                var list = new AddressList(given.GetRequiredValue(file));
+                var options = new ListScreeningOptions { MaxAge = TimeSpan.FromDays(given.GetValue(maxAge)) };
+                var list = new ListScreening([given.GetRequiredValue(file)], options);
+                var first = list.Current().OrThrow();
+                foreach (var warning in first.Lists[0].Warnings)
+                    await Console.Error.WriteLineAsync($"warning: {warning}");
                 var screener = (await Screener.OpenAsync(grid, identity, given.GetRequiredValue(account), stop)).OrThrow();
-                Console.WriteLine($"screening against {list.Count} addresses; Ctrl-C stops it");
+                screener.JudgesEverySheet = true;
+                Console.WriteLine($"screening against {first.Count} addresses; Ctrl-C stops it");
                 await screener
                     .RunAsync(
                         (item, _) => Task.FromResult(Judge(item, list)),
@@ -35,13 +44,11 @@ command.SetAction(
 return await command.Parse(args).InvokeAsync();
 
 // This is where a provider is asked, or a travel-rule exchange takes place.
-static ScreeningAnswer Judge(ScreeningItem item, AddressList list)
+static ScreeningAnswer Judge(ScreeningItem item, ListScreening list)
 {
-    var listed = item.Sheet.Parties.Where(list.Has).ToList();
-    var refusal =
-        listed.Count > 0 ? $"on the list: {string.Join(", ", listed)}"
-        : item.Sheet is { HasUnknownParty: true, Kind: not SheetKind.Deposit } ? "nobody can tell whom it pays"
-        : null;
-    Console.WriteLine($"{item.Status.Payment ?? item.Status.Deposit?.Id ?? $"{item.Status.RequestId}"}: {refusal ?? "cleared"}");
-    return refusal is null ? ScreeningAnswer.Clear() : ScreeningAnswer.Refuse(refusal);
+    // An exception is no verdict: the case waits until the list is fit again.
+    var answer = list.Current().OrThrow().Judge(item.Sheet);
+    if (answer != ScreeningAnswer.Later)
+        Console.WriteLine($"{item.Status.Payment ?? item.Status.Deposit?.Id ?? $"{item.Status.RequestId}"}: {answer}");
+    return answer;
 }

@@ -135,6 +135,14 @@ groups:
         expr: max by (chain) (vaultgrid_deposits_held) > 0
         labels: { severity: warning }
         annotations: { summary: "Deposits of a token on {{ $labels.chain }} wait for its decimals" }
+      - alert: VaultGridScreenerSilent
+        expr: max by (key) (vaultgrid_screening_silence_seconds) > 300
+        labels: { severity: critical }
+        annotations: { summary: "The screener of {{ $labels.key }} has left a case unanswered for {{ $value | humanizeDuration }}" }
+      - alert: VaultGridCaseOverdue
+        expr: max by (key) (vaultgrid_screening_oldest_seconds) > 4 * 3600
+        labels: { severity: warning }
+        annotations: { summary: "A case of {{ $labels.key }} has waited for {{ $value | humanizeDuration }}" }
       - alert: VaultGridBooksUnbalanced
         expr: max(vaultgrid_wallet_unexplained) > 0
         labels: { severity: critical }

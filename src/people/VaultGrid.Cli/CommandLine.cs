@@ -88,6 +88,7 @@ internal static class CommandLine
             ("chain", ChainCheckCommand.Group),
             ("events", () => new Events.EventsCommand()),
             ("webhook", Webhooks.WebhookCommands.Group),
+            ("screener", () => new Screeners.ScreenerCommand()),
             ("threshold", ThresholdCommands.Group),
             ("audit", AuditCommands.Group),
             ("approve", () => new ApproveCommand()),

@@ -167,6 +167,19 @@ public sealed class ChartTests
     }
 
     [Fact]
+    public async Task The_screener_only_reads_its_lists_and_has_a_state_that_outlives_it()
+    {
+        const string Values = "screener.enabled=true,screener.keys[0]=1/hot,screener.volume.persistentVolumeClaim.claimName=ofac";
+        var objects = (await Manifests.ChartAsync(Values)).Where(item => Namespace(item) == "vaultgrid-screener").ToList();
+        var kept = await Manifests.ChartAsync(Values, "part=kept");
+
+        var screener = Container(Pods(Assert.Single(objects.OfKind("Deployment"))).Single(), "screener");
+        Assert.Equal(["screener", "1/hot", "--list=/lists/SDN.XML"], screener["args"]!.AsArray().GetValues<string>().Take(3));
+        Assert.True((bool)screener["volumeMounts"]!.AsArray().Single(mount => (string?)mount!["name"] == "lists")!["readOnly"]!);
+        Assert.Contains(kept.OfKind("PersistentVolumeClaim"), claim => Namespace(claim) == "vaultgrid-screener");
+    }
+
+    [Fact]
     public async Task The_sample_exchange_has_a_ledger_that_outlives_it_and_reaches_only_relays()
     {
         const string Values = "exchange.enabled=true,exchange.settings.Exchange.Accounts.ethereum.GasAccount=gas";

@@ -1,5 +1,5 @@
 {{- if eq .Values.part "kept" }}
-{{- range $name := list "platform" "dpk" "backend" }}
+{{- range $name := list "platform" "dpk" "backend" "screener" }}
 {{- with get $.Values $name }}
 {{- if .enabled }}
 ---

@@ -18,4 +18,7 @@ public interface IScreeningStore
         DateTimeOffset now,
         CancellationToken cancellationToken
     );
+
+    /// <summary>The keys that have cases that wait.</summary>
+    Task<IReadOnlyList<Hash256>> ListWaitingKeysAsync(CancellationToken cancellationToken);
 }

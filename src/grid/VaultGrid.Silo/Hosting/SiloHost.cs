@@ -159,6 +159,7 @@ internal static class SiloHost
         builder.AddGridEngine(EngineOptions(options), isTraced ? Trace : null);
         services.AddHostedService<AttachmentAnnouncer>();
         services.AddSingleton<ExpiryInstruments>().AddHostedService<ExpiryWatch>();
+        services.AddSingleton<ScreeningInstruments>();
         services.AddSingleton<SafetyInstruments>().AddSingleton<LimitInstruments>().AddHostedService<SafetyWatch>();
         WalletComposition.Add(services, builder.Configuration);
         services.AddHostedService(provider => ActivatorUtilities.CreateInstance<JournalRetention>(provider, options.Storage.KeepJournals));

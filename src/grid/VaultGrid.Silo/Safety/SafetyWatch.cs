@@ -3,11 +3,12 @@ using VaultGrid.Grains;
 
 namespace VaultGrid.Silo.Safety;
 
-/// <summary>Has the grid look regularly at its keys' safety and totals, for the feed and the metrics. A scrape asks nobody.</summary>
+/// <summary>Has the grid look regularly at its keys' safety, cases and totals, for feed and metrics. A scrape asks nobody.</summary>
 internal sealed partial class SafetyWatch(
     IGrainFactory grains,
     SafetyInstruments instruments,
     LimitInstruments limits,
+    ScreeningInstruments screenings,
     IOptions<GridGrainOptions> options,
     TimeProvider time,
     ILogger<SafetyWatch> logger
@@ -21,7 +22,11 @@ internal sealed partial class SafetyWatch(
             try
             {
                 if ((await grains.GetGrain<IKeySafetyGrain>(IGridGrain.Key).ListAsync(fresh: false, stoppingToken)).Value is { } report)
+                {
                     instruments.OnReport(report);
+                    await screenings.LookAsync(report.Keys.ToLookup(key => key.Key, key => key.Name), stoppingToken);
+                }
+
                 if ((await grains.GetGrain<IKeyLimitsGrain>(IGridGrain.Key).ListAsync(key: null, stoppingToken)).Value is { } totals)
                     limits.OnReport(totals);
                 isFailing = false;

@@ -72,6 +72,13 @@ internal sealed class ScreeningStore(ISqlTables tables, IGrainStorageSerializer 
         return await tables.ListAsync(query, Read, cancellationToken);
     }
 
+    public async Task<IReadOnlyList<Hash256>> ListWaitingKeysAsync(CancellationToken cancellationToken) =>
+        await tables.ListAsync(
+            new SqlStatement("SELECT DISTINCT key FROM screening_case WHERE state = 'waiting'"),
+            row => Hash256.Parse(row.GetString(0)),
+            cancellationToken
+        );
+
     private static SqlStatement Statement(string sql, ScreeningCase next, IGrainStorageSerializer serializer) =>
         new(
             sql,

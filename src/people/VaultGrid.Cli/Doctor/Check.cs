@@ -31,6 +31,7 @@ internal sealed record Check(string Name, string Page, Func<SiteSurvey, Task<IEn
         new("wallet", "docs/restored.md", WalletCheck.ExamineAsync),
         new("chains", "docs/chains.md", ChainNodeCheck.ExamineAsync),
         new("deposits", "docs/deposits.md", DepositCheck.ExamineAsync),
+        new("screening", "docs/screening.md", ScreeningCheck.ExamineAsync),
         new("webhooks", "docs/events.md", WebhookCheck.ExamineAsync),
         new("clocks", "docs/faults.md", ClockCheck.Examine),
         new("disks", "docs/sizing.md", DiskCheck.Examine),

@@ -10,7 +10,7 @@ internal static class Overview
     [
         ("For those who pay and sign", ["wallet", "events", "webhook", "key", "request", "sign"]),
         ("For administrators, who approve", ["approve", "reject", "approver", "policy", "rights", "hsm"]),
-        ("For those who run the grid", ["grid", "doctor", "chain", "ca", "node", "cluster"]),
+        ("For those who run the grid", ["grid", "doctor", "chain", "screener", "ca", "node", "cluster"]),
         ("For auditors", ["audit", "verify"]),
         (Optional, ["device", "dpk", "agent", "relay", "domain", "encrypt", "decrypt", "trust", "operator", "threshold"]),
     ];

@@ -36,6 +36,9 @@ public sealed class Screener
         set => _book = new SweepBook(value);
     }
 
+    /// <summary>True to be asked also about a payment whose inquiry was just cleared: a list may have changed between the two.</summary>
+    public bool JudgesEverySheet { get; set; }
+
     /// <summary>
     /// For the key of an account, and so for all accounts of that key. A key without accounts is named as in <c>1/sol</c>.
     /// </summary>
@@ -199,7 +202,7 @@ public sealed class Screener
         if (clears && SweepCheck.Admit(item.Sheet, item.Status.Sweep, _book) is { } uncovered)
             return uncovered;
         var statement = VerdictStatement.For(item.Sheet.Hash(), clears, Time.GetUtcNow(), verdict.Reason);
-        if (clears)
+        if (clears && !JudgesEverySheet)
             _inquiries.Add(item, verdict, statement.Time);
         var signature = _identity.SignStatement(statement.ToBytes(), out var signer);
         var signed = ScreeningVerdict.Of(statement, verdict.Reason, signer.Der, signature);

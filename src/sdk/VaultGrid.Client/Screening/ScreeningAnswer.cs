@@ -34,6 +34,15 @@ public sealed class ScreeningAnswer
     /// <param name="reason">Name the address: one transaction may pay many. It becomes one line of at most 200 characters.</param>
     public static ScreeningAnswer Refuse(string reason) =>
         new(clears: false, string.IsNullOrWhiteSpace(reason) ? "no reason was given" : reason);
+
+    /// <summary>The answer and its reason, for a log.</summary>
+    public override string ToString() =>
+        Clears switch
+        {
+            true => $"cleared: {Reason}",
+            false => $"refused: {Reason}",
+            null => "later",
+        };
 }
 
 /// <summary>What a <see cref="Screener"/> is asked.</summary>

@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using VaultGrid.Agent;
 using VaultGrid.Cli.Files;
+using VaultGrid.Client;
 
 namespace VaultGrid.Cli.Agents;
 
@@ -22,19 +23,6 @@ internal sealed class HostOptions(string name) : OptionGroup
         $"Where unsettled calls, and the key pairs that names mean, are kept [default: ~/.local/state/vaultgrid/{name}]"
     );
 
-    private string DefaultState =>
-        Path.Combine(
-            Environment.GetEnvironmentVariable("XDG_STATE_HOME") is { Length: > 0 } home
-                ? home
-                : Path.Combine(
-                    Environment.GetFolderPath(Environment.SpecialFolder.UserProfile, Environment.SpecialFolderOption.DoNotVerify),
-                    ".local",
-                    "state"
-                ),
-            "vaultgrid",
-            name
-        );
-
     /// <summary>Opens a file that lets its reader call the agent, and warns if every user may.</summary>
     public static Stream OpenCredentials(Invocation run, string path)
     {
@@ -48,7 +36,7 @@ internal sealed class HostOptions(string name) : OptionGroup
         return file;
     }
 
-    public string State(Invocation run) => run.Get(_state) ?? DefaultState;
+    public string State(Invocation run) => run.Get(_state) ?? StateHome.Of(name);
 
     public AccessToken? Token(Invocation run)
     {
