@@ -86,6 +86,7 @@ public sealed class SanctionsListTests
     public void What_may_be_OFACs_own_mistake_is_told_and_stops_nothing()
     {
         Assert.StartsWith(Evm[..^1], Assert.Single(Read(Text("xml", Tron, Evm[..^1])).Value.Warnings), StringComparison.Ordinal);
+        Assert.True(Read(Text("xml", Tron, Evm[..^1])).Value.Has(Evm));
         Assert.Contains("end mark", Assert.Single(Read(Text("csv", Tron)[..^1]).Value.Warnings), StringComparison.Ordinal);
     }
 }

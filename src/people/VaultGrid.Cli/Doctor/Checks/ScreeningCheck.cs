@@ -49,7 +49,7 @@ internal static class ScreeningCheck
             yield return Finding.Warning(
                 subject,
                 $"its oldest case has waited for {(long)age.TotalHours} hours",
-                "have a reviewer decide it; 'vaultgrid wallet screening list' shows what waits"
+                "have a reviewer decide it; 'vaultgrid case list' shows what waits"
             );
     }
 

@@ -6,6 +6,7 @@ namespace VaultGrid.Client;
 public sealed class SanctionsList
 {
     private const int MaxTextBytes = 256 << 20;
+    private const int MinTellingLength = 30;
 
     private readonly HashSet<string> _bytes;
 
@@ -62,8 +63,12 @@ public sealed class SanctionsList
     public bool Has(string address)
     {
         ArgumentNullException.ThrowIfNull(address);
-        return Content.Words.Contains(address) || (AddressBytes.Of(address) is { } bytes && _bytes.Contains(bytes.Hex));
+        return Content.Words.Contains(address) || (AddressBytes.Of(address) is { } bytes && _bytes.Contains(bytes.Hex)) || HasStartOf(address);
     }
+
+    // OFAC has published an address without its last digit.
+    private bool HasStartOf(string address) =>
+        Content.Damaged.Exists(word => word.Length >= MinTellingLength && address.StartsWith(word, StringComparison.OrdinalIgnoreCase));
 
     private static ListContent ContentOf(Stream file, Stream? comments)
     {
