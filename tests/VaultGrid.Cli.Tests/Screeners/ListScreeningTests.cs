@@ -1,5 +1,5 @@
+using System.Security.Cryptography;
 using VaultGrid.Client;
-using VaultGrid.Crypto;
 using static VaultGrid.Cli.Tests.Screeners.ListSamples;
 
 namespace VaultGrid.Cli.Tests.Screeners;
@@ -107,6 +107,6 @@ public sealed class ListScreeningTests : IDisposable
         File.WriteAllText(path, text);
         _time.Advance(TimeSpan.FromSeconds(1));
         File.SetLastWriteTimeUtc(path, _time.GetUtcNow().UtcDateTime);
-        return Hash256.Sha256(File.ReadAllBytes(path)).ToString();
+        return Convert.ToHexStringLower(SHA256.HashData(File.ReadAllBytes(path)));
     }
 }

@@ -65,7 +65,7 @@ internal sealed class ScreenerLog(Screen screen, IReadOnlyList<string> paths)
             ["form"] = list.Form,
             ["published"] = list.Published is { } day ? $"{day:O}" : null,
             ["count"] = list.Addresses.Count,
-            ["sha256"] = list.Hash.ToString(),
+            ["sha256"] = list.Hash,
         };
 
     private static string LineOf(string path, SanctionsList list) =>

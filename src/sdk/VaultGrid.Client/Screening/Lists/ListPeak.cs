@@ -11,7 +11,7 @@ internal sealed class ListPeak(string path, ListScreeningOptions options)
         $"list-{Hash256.Sha256(Encoding.UTF8.GetBytes(Path.GetFullPath(path)))}"
     );
 
-    private Hash256? _admitted;
+    private string? _admitted;
 
     private string Acceptance => $"{path}.accepted";
 
@@ -38,7 +38,7 @@ internal sealed class ListPeak(string path, ListScreeningOptions options)
     }
 
     private bool IsAccepted(SanctionsList list) =>
-        File.Exists(Acceptance) && File.ReadAllText(Acceptance).Contains(list.Hash.ToString(), StringComparison.OrdinalIgnoreCase);
+        File.Exists(Acceptance) && File.ReadAllText(Acceptance).Contains(list.Hash, StringComparison.OrdinalIgnoreCase);
 
     private sealed record Size(int Addresses, int Entries, bool HasEnd)
     {

@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using System.Text;
 
 namespace VaultGrid.Client;
@@ -11,10 +12,9 @@ public sealed class ListsInForce
     internal ListsInForce(IReadOnlyList<SanctionsList> lists)
     {
         Lists = lists;
-        var hash = lists is [var only]
-            ? only.Hash
-            : Hash256.Sha256(Encoding.ASCII.GetBytes(string.Concat(lists.Select(list => $"{list.Hash}\n"))));
-        Name = hash.ToString()[..NameLength];
+        var hashes = Encoding.ASCII.GetBytes(string.Concat(lists.Select(list => $"{list.Hash}\n")));
+        var hash = lists is [var only] ? only.Hash : Convert.ToHexStringLower(SHA256.HashData(hashes));
+        Name = hash[..NameLength];
     }
 
     /// <summary>The lists, in the order of their paths.</summary>

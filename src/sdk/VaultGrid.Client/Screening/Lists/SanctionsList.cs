@@ -10,15 +10,15 @@ public sealed class SanctionsList
 
     private readonly HashSet<string> _bytes;
 
-    private SanctionsList(ListContent content, Hash256 hash)
+    private SanctionsList(ListContent content, string hash)
     {
         Content = content;
         Hash = hash;
         _bytes = [.. content.Addresses.Values.Select(address => address.Hex)];
     }
 
-    /// <summary>SHA-256 of the file, followed by its comments if it has any.</summary>
-    public Hash256 Hash { get; }
+    /// <summary>SHA-256 of the file, followed by its comments if it has any, as <c>sha256sum</c> prints it.</summary>
+    public string Hash { get; }
 
     /// <summary>The form that it was read as, in words.</summary>
     public string Form => Content.Form;
@@ -63,7 +63,9 @@ public sealed class SanctionsList
     public bool Has(string address)
     {
         ArgumentNullException.ThrowIfNull(address);
-        return Content.Words.Contains(address) || (AddressBytes.Of(address) is { } bytes && _bytes.Contains(bytes.Hex)) || HasStartOf(address);
+        return Content.Words.Contains(address)
+            || (AddressBytes.Of(address) is { } bytes && _bytes.Contains(bytes.Hex))
+            || HasStartOf(address);
     }
 
     // OFAC has published an address without its last digit.
@@ -98,7 +100,7 @@ public sealed class SanctionsList
         return bytes;
     }
 
-    private static Hash256 HashOf(params Stream[] files)
+    private static string HashOf(params Stream[] files)
     {
         using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
         Span<byte> buffer = stackalloc byte[16 << 10];
@@ -109,6 +111,6 @@ public sealed class SanctionsList
                 hash.AppendData(buffer[..count]);
         }
 
-        return new Hash256(hash.GetHashAndReset());
+        return Convert.ToHexStringLower(hash.GetHashAndReset());
     }
 }
