@@ -30,6 +30,7 @@ command.SetAction(
                     await Console.Error.WriteLineAsync($"warning: {warning}");
                 var screener = (await Screener.OpenAsync(grid, identity, given.GetRequiredValue(account), stop)).OrThrow();
                 screener.JudgesEverySheet = true;
+                screener.BookDirectory = Path.Combine(options.StateDirectory, "sweeps");
                 Console.WriteLine($"screening against {first.Count} addresses; Ctrl-C stops it");
                 await screener
                     .RunAsync(

@@ -16,6 +16,7 @@ internal sealed class ScreenerRun(Invocation run, ListScreening screening, Scree
         {
             var screener = await Screener.OpenAsync(door.Grid, door.Identity, key, run.Cancellation).OrEnd();
             screener.JudgesEverySheet = true;
+            screener.BookDirectory = Path.Combine(stateDirectory, "sweeps");
             screeners.Add(screener);
         }
 
