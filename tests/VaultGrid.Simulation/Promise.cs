@@ -33,6 +33,9 @@ internal enum Promise
     /// <summary>While all holders are up and honest, no payment within a total is refused, and the grid shows what is left.</summary>
     TotalIsPaid,
     ListedPayeeUnpaid,
+
+    /// <summary>What leaves an address never exceeds what was cleared or released there, however the signature is asked for.</summary>
+    HeldFundsStay,
     DepositCreditedOnce,
     OneCustomerPerAddress,
 

@@ -91,6 +91,7 @@ public static class GrainServices
         services.AddSingleton<ApprovalGathering>();
         services.AddSingleton<RequestScreening>();
         services.AddSingleton<SweepGroundsFinder>();
+        services.AddSingleton<DepositGate>();
         services.AddSingleton<RequestAttempts>();
         services.AddSingleton<IndirectSigning>();
         services.AddSingleton<SessionJournals>();
@@ -108,6 +109,9 @@ public static class GrainServices
     private static void AddWallet(IServiceCollection services)
     {
         services.AddSingleton<IRequestPayments, RequestPayments>();
+        services.AddSingleton<IScreenedFunds, ScreenedFunds>();
+        services.AddSingleton<GateBooks>();
+        services.AddSingleton<ScreenedWatches>();
         services.AddSingleton<LedgerHolders>();
         services.AddSingleton<LedgerKeepers>();
         services.AddSingleton<ForgottenAccounts>();

@@ -18,6 +18,7 @@ using VaultGrid.Grains.Rights;
 using VaultGrid.Grains.SharedKeys;
 using VaultGrid.Grains.Signing;
 using VaultGrid.Grains.Trusts;
+using VaultGrid.Grains.Wallets;
 
 namespace VaultGrid.Grains.Tests;
 
@@ -50,6 +51,7 @@ internal sealed class CallOrder : IOutgoingGrainCallFilter, IIncomingGrainCallFi
         typeof(BackupHistoryGrain),
         typeof(FormerPolicyGrain),
         typeof(RejectionsGrain),
+        typeof(OutflowGrain),
         typeof(AuditLogGrain),
         typeof(GridGrain),
     ];

@@ -13,7 +13,7 @@ internal sealed class Scene
         Mishaps = new Mishaps(Estate);
         _replacing = [.. Estate.Sites.Select(site => new NodeReplacing(Estate, site))];
         if (setup.HasWallet)
-            Business = new Business(new Desk(Estate, new SimulatedChain(world, Estate.Home, setup.IsBitcoin, dice), setup.HasOwnKey, dice));
+            Business = new Business(new Desk(Estate, new SimulatedChain(world, Estate.Home, setup.IsBitcoin, dice), setup, dice));
         var policy = Business?.Desk.FirstPolicy() ?? PlainPolicy(setup.Kind);
         Key = setup.Kind.IsShared() ? new SharedKey(Estate, policy, setup.Kind, setup.Holders) : new CopiedKey(Estate, policy);
     }

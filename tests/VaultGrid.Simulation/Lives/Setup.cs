@@ -33,7 +33,10 @@ internal sealed record Setup(string Name, KeyKind Kind, int Holders, int Nodes)
 
     public bool HasOwnKey { get; init; }
 
-    /// <summary>The ten thousands give some wallets a fourth holder, or other sites.</summary>
+    /// <summary>True where the dice don't decide that.</summary>
+    public bool IsScreened { get; init; }
+
+    /// <summary>The ten thousands give some wallets a fourth holder, other sites, or a screener.</summary>
     public static Setup Of(int seed) =>
         (All[seed % All.Length], seed / 10_000 % 10) switch
         {
@@ -45,6 +48,7 @@ internal sealed record Setup(string Name, KeyKind Kind, int Holders, int Nodes)
                 Nodes = 1,
                 Sites = 4,
             },
+            ({ HasWallet: true, HasOwnKey: false } wallet, 4) => wallet with { Name = $"screened {wallet.Name}", IsScreened = true },
             var (usual, _) => usual,
         };
 }

@@ -38,6 +38,8 @@ internal static class StepKinds
         new("cancel", 2, HasWallet, (scene, dice) => scene.Withdrawals.ReplaceAsync(dice, cancels: true)),
         new("repeat-orders", 3, HasWallet, (scene, _) => scene.RepeatOrdersAsync()),
         new("deposit", 4, TakesDeposits, (scene, dice) => scene.Business!.Deposits.DepositAsync(dice)),
+        new("take-held", 4, setup => setup.IsScreened, HeldPlays.TakeAsync),
+        new("try-every-way", 0, setup => setup.IsScreened, (scene, _) => new HeldPlays(scene).TryEveryWayAsync()) { RunsAlone = true },
         new("sweep", 2, TakesDeposits, (scene, _) => scene.Business!.Deposits.SweepAsync()),
     ];
 

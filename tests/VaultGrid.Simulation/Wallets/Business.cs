@@ -5,6 +5,7 @@ internal sealed class Business
 {
     private readonly Desk _desk;
     private string? _lacks;
+    private long _firstBlock;
 
     public Business(Desk desk)
     {
@@ -33,6 +34,7 @@ internal sealed class Business
                 ledger.Pay(opened.Address, _desk.Chain.Units(12));
         }
 
+        _firstBlock = (long)ledger.Height + 1;
         ledger.Mine(SimulatedChain.Finality + 2);
         foreach (var rule in _desk.Rules.Where(_ => _desk.OwnKey is null))
             _desk.World.Trace.Tell($"rule: {rule}");
@@ -56,7 +58,11 @@ internal sealed class Business
         var repair = await Wallet.RepairAsync(new(), default).OrSetback();
         (var before, _lacks) = (_lacks, repair.IsHeld ? string.Join("; ", repair.Lacks) : null);
         if (_lacks is null)
+        {
+            await RescanAsync();
             return;
+        }
+
         if (mayAcceptLacks && _lacks == before && repair.Lacks.Count > 0)
             await AcceptLacksAsync();
         throw new SetbackException($"the wallet lacks: {_lacks}");
@@ -87,6 +93,16 @@ internal sealed class Business
             return;
         var sweeps = (await Deposits.SweepAsync()).Select(sweep => $"; {sweep.State} {sweep.Detail ?? sweep.Transfer?.Detail}");
         throw new SetbackException($"{full} is not swept{string.Concat(sweeps)}");
+    }
+
+    // A screened key spends only what its watcher has seen come.
+    private async Task RescanAsync()
+    {
+        foreach (var account in _desk.Accounts.Where(_ => _desk is { IsScreened: true, Estate.HasForgotten: true }))
+        {
+            if (!((await Wallet.GetWatchAsync(account, default).OrSetback()).FirstBlock <= _firstBlock))
+                await Wallet.WatchAsync(account, new() { RescanFrom = _firstBlock }, default).OrSetback();
+        }
     }
 
     private async Task AcceptLacksAsync()
@@ -125,6 +141,8 @@ internal sealed class Business
         return screener.RunAsync((item, _) => Task.FromResult(Verdict(item)), _ => { }, default);
 
         ScreeningAnswer Verdict(ScreeningItem item) =>
-            item.Sheet.Parties.Any(Withdrawals.Listed.Contains) ? ScreeningAnswer.Refuse("listed") : ScreeningAnswer.Clear();
+            item.Sheet.Parties.Any(party => Withdrawals.Listed.Contains(party) || party == Judge.Listed.Sender)
+                ? ScreeningAnswer.Refuse("listed")
+                : ScreeningAnswer.Clear();
     }
 }

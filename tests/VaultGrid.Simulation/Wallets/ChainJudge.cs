@@ -7,8 +7,11 @@ internal sealed class ChainJudge(Desk desk, Withdrawals withdrawals, Deposits de
 {
     public int Paid => withdrawals.All.Count(one => TimesPaid(one) > 0);
 
+    public ListedFunds Listed { get; } = new(desk);
+
     public void Check()
     {
+        Listed.Check();
         foreach (var one in withdrawals.All)
             Check(one, TimesPaid(one));
         var byOwnCalls = withdrawals.All.Where(one => one.ApprovedAt is null).Sum(TimesPaid);

@@ -13,14 +13,14 @@ internal sealed class Desk : IDisposable
 
     private (int Foundings, GridVerifier Verifier)? _pinned;
 
-    public Desk(Estate estate, SimulatedChain chain, bool hasOwnKey, Dice dice)
+    public Desk(Estate estate, SimulatedChain chain, Setup setup, Dice dice)
     {
         (Estate, Chain) = (estate, chain);
         (Backend, Screener) = (NewIdentity("backend"), NewIdentity("screen"));
         Grid = estate.Home.GridFor(Backend.Certificate.Identity, World.Clock);
-        OwnKey = hasOwnKey ? PrivateKey.Take(RandomNumberGenerator.GetBytes(32)).Value : null;
-        IsScreened = !hasOwnKey && dice.OneIn(4);
-        Total = !hasOwnKey && dice.OneIn(5) ? 4 : null;
+        OwnKey = setup.HasOwnKey ? PrivateKey.Take(RandomNumberGenerator.GetBytes(32)).Value : null;
+        IsScreened = setup.IsScreened || (!setup.HasOwnKey && dice.OneIn(4));
+        Total = setup is { HasOwnKey: false, IsScreened: false } && dice.OneIn(5) ? 4 : null;
     }
 
     public Estate Estate { get; }
@@ -124,7 +124,12 @@ internal sealed class Desk : IDisposable
 
     private string PathOf(string account)
     {
-        var number = account == Hot ? 0 : 1;
+        var number = account switch
+        {
+            Hot => 0,
+            Treasury => 1,
+            _ => 2,
+        };
         return Chain.IsBitcoin ? $"m/84/1/{number}" : $"m/44/60/{number}/0/0";
     }
 

@@ -413,4 +413,7 @@ public enum RefusalCode
 
     /// <summary>An administrator has frozen the key, or this client's permits. The key's quorum lifts that.</summary>
     KeyFrozen,
+
+    /// <summary>The key's deposits are screened, and the signature could spend funds that are held, or that nobody has judged.</summary>
+    ScreeningHeld,
 }

@@ -119,6 +119,7 @@ public static class RefusalCodes
             RefusalCode.PolicyWaiting => "policy.waiting",
             RefusalCode.ScreeningWaits => "screening.waits",
             RefusalCode.ScreeningRefused => "screening.refused",
+            RefusalCode.ScreeningHeld => "screening.held",
             RefusalCode.ChainUnavailable => "chain.unavailable",
             RefusalCode.ChainDisputed => "chain.disputed",
             RefusalCode.ChainMismatch => "chain.mismatch",
@@ -200,6 +201,7 @@ public static class RefusalCodes
             RefusalCode.PolicyRules
             or RefusalCode.PolicyWaiting
             or RefusalCode.ScreeningWaits
+            or RefusalCode.ScreeningHeld
             or RefusalCode.AuditRate
             or RefusalCode.KeyFrozen => RefusalCause.Limit,
 

@@ -148,6 +148,9 @@ public sealed record Movement
     public string Payer() =>
         Reference is null || Coin is not null ? Account : WalletNames.OfDepositAddress(Account, DerivationPath.Parse(Path).Value.Steps[^1]);
 
+    /// <summary>True for a deposit that is seen without a hold. If its key has deposits screened, it gets one once it is final.</summary>
+    public bool AwaitsHold() => this is { Kind: MovementKind.Deposit, State: MovementState.Seen, Screening: null };
+
     /// <summary>True where it adds to the balance.</summary>
     public bool IsIncoming() => Kind is MovementKind.Deposit or MovementKind.Internal;
 

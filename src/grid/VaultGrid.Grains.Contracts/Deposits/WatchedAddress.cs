@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using VaultGrid.Crypto.Ethereum;
 
 namespace VaultGrid.Grains;
 
@@ -29,6 +30,10 @@ public sealed record WatchedAddress(
     /// <summary>True for a deposit address that the ledger doesn't have yet, and that nobody is given until it has.</summary>
     [Id(7), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public bool? NeedsNote { get; init; }
+
+    /// <summary>The coin that a screened account's own address had before its first block; null where that wasn't read.</summary>
+    [Id(8), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public UInt256? OpeningCoin { get; init; }
 }
 
 /// <summary>A page of an account's deposit addresses or deposits. The members are those of the SDK's queries; null fits all.</summary>

@@ -21,7 +21,12 @@ public sealed record LearnSharedKey(
 /// </param>
 /// <param name="Approvals">The request's approvals; none for a call.</param>
 [GenerateSerializer, Immutable, Alias("vg.shared.sign.v1")]
-public sealed record SignMessage([property: Id(0)] ReadOnlyMemory<byte> Request, [property: Id(1)] ImmutableArray<GivenApproval> Approvals);
+public sealed record SignMessage([property: Id(0)] ReadOnlyMemory<byte> Request, [property: Id(1)] ImmutableArray<GivenApproval> Approvals)
+{
+    /// <summary>True where it comes straight from the bridge, and no request is filed for it.</summary>
+    [Id(2)]
+    public bool IsUnfiled { get; init; }
+}
 
 /// <summary>A signature of a shared key.</summary>
 /// <param name="Algorithm"><c>schnorr</c>, <c>taproot</c>, <c>ed25519</c>, <c>bls</c>, <c>ecdsa-secp256k1</c> or <c>ecdsa-p256</c>.</param>

@@ -80,6 +80,7 @@ internal sealed partial class ApprovalRequestGrain : IRemindable
             is RefusalCode.PolicyWaiting
                 or RefusalCode.PolicyRules
                 or RefusalCode.ScreeningWaits
+                or RefusalCode.ScreeningHeld
                 or RefusalCode.KeyFrozen
                 or RefusalCode.CallerRefused;
 

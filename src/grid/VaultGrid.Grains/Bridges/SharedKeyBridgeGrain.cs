@@ -40,7 +40,7 @@ internal sealed class SharedKeyBridgeGrain(BridgeAdmission admission, SharedKeyD
         EnterAsync(async () =>
             await freezes.CheckAsync(key, command.Request, []) is { } frozen
                 ? frozen
-                : await KeyGrain(key).SignAsync(command, cancellationToken)
+                : await KeyGrain(key).SignAsync(command with { IsUnfiled = true }, cancellationToken)
         );
 
     public Task<Answer<EvaluationsReport>> EvaluateAsync(Hash256 key, EvaluateKey command, CancellationToken cancellationToken) =>

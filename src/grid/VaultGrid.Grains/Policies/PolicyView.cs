@@ -91,6 +91,36 @@ internal sealed class PolicyView(OtherSites sites, TimeProvider time)
         return Take(document);
     }
 
+    /// <summary>The newest policy of the key that is to sign. Once it was seen, that takes no statement.</summary>
+    public async ValueTask<Outcome<KeyPolicy>> OfSignerAsync(IGrainFactory grains, SignRequest request, CancellationToken cancellationToken)
+    {
+        if (_known.GetValueOrDefault(request.Policy) is { Rules: null } plain && _looks.IsQuiet(request.Policy))
+            return plain;
+        if (
+            !_unshared.ContainsKey(request.Key)
+            && (await grains.GetGrain<ISharedKeyGrain>(request.Key.ToString()).GetPolicyAsync(cancellationToken)).Value is { } news
+            && Take(news.Document) is { } shared
+        )
+            return shared;
+        foreach (var cluster in (request.Clusters?.All ?? [request.Cluster]).Where(cluster => sites.Of(cluster) is null))
+        {
+            if (
+                (await grains.GetGrain<IClusterGrain>(cluster.ToString()).FindKeyAsync(request.Key, cancellationToken)).Value is not { } key
+            )
+                continue;
+            var policy = _known.GetValueOrDefault(key.Policy) ?? Take(await OfClusterKeyAsync(grains, cluster, key.Key, cancellationToken));
+            if (policy is null)
+                continue;
+            _unshared[request.Key] = true;
+            return policy;
+        }
+
+        _unshared.TryRemove(request.Key, out _);
+        return _known.TryGetValue(request.Policy, out var named)
+            ? named
+            : new Refusal(RefusalCode.GridUnavailable, "the key's policy can't be read now: ask again");
+    }
+
     /// <summary>The sites of a request, each with its administrators' policy; null for one that can't be had now.</summary>
     public async Task<IReadOnlyList<(RequestSite Site, KeyPolicy? Policy)>> OfSitesAsync(
         IGrainFactory grains,

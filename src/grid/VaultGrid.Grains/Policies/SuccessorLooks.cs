@@ -26,6 +26,9 @@ internal sealed class SuccessorLooks(TimeProvider time)
         return true;
     }
 
+    /// <summary>True where this silo knows of no change of a policy, asked or done.</summary>
+    public bool IsQuiet(Hash256 policy) => !Of(policy).ExpectsChange;
+
     public void ExpectChange(Hash256 policy) => Of(policy).ExpectsChange = true;
 
     private Look Of(Hash256 policy)

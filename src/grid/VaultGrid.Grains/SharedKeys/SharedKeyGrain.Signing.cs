@@ -19,6 +19,8 @@ internal sealed partial class SharedKeyGrain
             return refusal;
         if (intent.Key != key.Version.Key)
             return new Refusal(RefusalCode.KeyUnknown, "this is asked of another key");
+        if (command.IsUnfiled && key.Policy.Rules?.DepositScreener is not null)
+            return new Refusal(RefusalCode.ScreeningHeld, "this key's deposits are screened, so it signs only what is filed as a request");
         if (!intent.AlgorithmFor(key.Birth.Kind).Is(out var raw, out refusal))
             return refusal;
 

@@ -1,12 +1,20 @@
 namespace VaultGrid.Grains.Wallets;
 
-/// <summary>Opens accounts.</summary>
+/// <summary>Opens one account.</summary>
 internal sealed class AccountOpener(IGrainFactory grains, IWalletStore store, WalletChains chains)
 {
+    private WalletKey? _key;
+
     public async Task<Outcome<WalletAccount>> OpenAsync(OpenAccount command, CancellationToken cancellationToken)
     {
         var opened = await FindOrAddAsync(command, cancellationToken);
-        return opened.Is(out var account, out _) && command.UsedElsewhere is { } wanted
+        if (!opened.Is(out var account, out _))
+            return opened;
+
+        // Nobody is told the address of a screened account before it is watched. What a repetition can't cure, doctor names.
+        if (await ScreenedWatches.StartAsync(grains, account, _key, cancellationToken) is { } unwatched && unwatched.Code.IsRetriable())
+            return unwatched with { Detail = $"the account's deposits are screened, and its watcher can't start: {unwatched.Detail}" };
+        return command.UsedElsewhere is { } wanted
             ? (await grains.GetGrain<IWalletAccountGrain>(account.Name).SetUsedElsewhereAsync(wanted, cancellationToken)).ToOutcome()
             : opened;
     }
@@ -97,6 +105,7 @@ internal sealed class AccountOpener(IGrainFactory grains, IWalletStore store, Wa
             !(await WalletKey.FindAsync(grains, cluster, name, hash: null, known: null, cancellationToken)).Is(out var key, out var refusal)
         )
             return refusal;
+        _key = key;
         var first = key.ImportedPath is null ? chain.FirstPath(key.Kind) : chain.FirstImportedPath;
         if (!DerivationPath.Parse(command.Path ?? first).Is(out var path, out refusal))
             return refusal;

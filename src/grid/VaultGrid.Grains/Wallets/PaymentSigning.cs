@@ -26,7 +26,7 @@ internal sealed partial class PaymentSigning(
     // What only time cures: a delay of the rules, a limit that is used up. Each try is a line of the audit log.
     private static readonly TimeSpan RefusedPause = TimeSpan.FromMinutes(1);
 
-    // A try of a frozen key reaches no enclave.
+    // A try of a frozen key, or of held funds, reaches no enclave.
     private static readonly TimeSpan FrozenPause = TimeSpan.FromSeconds(5);
 
     private readonly RequestLocks _locks = new();
@@ -210,7 +210,10 @@ internal sealed partial class PaymentSigning(
     private static bool WasJustRefused(RequestReport? report, DateTimeOffset now) =>
         report is { Refusal: { } refused } && !refused.ToRefusal().Code.IsRetriable() && now.IsWithin(PauseAfter(refused), report.Changed);
 
-    private static TimeSpan PauseAfter(Refused refused) => refused.ToRefusal().Code == RefusalCode.KeyFrozen ? FrozenPause : RefusedPause;
+    private static TimeSpan PauseAfter(Refused refused) =>
+        refused.ToRefusal().Code is RefusalCode.KeyFrozen or RefusalCode.ScreeningHeld || Spending.WaitsForWatcher(refused.Detail)
+            ? FrozenPause
+            : RefusedPause;
 
     // Files the transaction's own request, and has it carried out once its approvals may suffice.
     private async Task<Payment> SignOnceApprovedAsync(

@@ -9,6 +9,7 @@ namespace VaultGrid.Silo.Wallets;
 internal sealed partial class WatcherWaker(
     IGrainFactory grains,
     IDepositStore store,
+    ScreenedWatches screened,
     WatcherMetrics metrics,
     TimeProvider time,
     ILogger<WatcherWaker> logger
@@ -18,12 +19,16 @@ internal sealed partial class WatcherWaker(
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
+        var areStarted = false;
         while (!stoppingToken.IsCancellationRequested)
         {
             try
             {
                 var watches = await store.ListWatchesAsync(stoppingToken);
                 await Task.WhenAll(watches.Select(watch => WakeAsync(watch, stoppingToken)));
+
+                // 0.4.0 opened screened accounts without a watcher.
+                areStarted = areStarted || await screened.StartAllAsync(key: null, stoppingToken);
             }
             catch (Exception exception) when (!stoppingToken.IsCancellationRequested)
             {

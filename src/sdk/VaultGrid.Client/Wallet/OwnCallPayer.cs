@@ -171,6 +171,7 @@ public sealed class OwnCallPayer
                 is RefusalCode.PolicyRules
                     or RefusalCode.KeyFrozen
                     or RefusalCode.ScreeningRefused
+                    or RefusalCode.ScreeningHeld
                     or RefusalCode.CallDenied
                     or RefusalCode.WalletSignature
             && payment is { RequestId: null, State: PaymentStates.Unsigned }

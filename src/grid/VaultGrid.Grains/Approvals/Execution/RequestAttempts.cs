@@ -6,6 +6,7 @@ namespace VaultGrid.Grains.Approvals;
 /// <summary>Brings a request to its executor, with what else it needs: screeners' clearances, or the quorums of enough sites.</summary>
 internal sealed class RequestAttempts(
     RequestExecutors executors,
+    DepositGate gate,
     RequestScreening screening,
     SiteTallies siteTallies,
     FreezeView freezes,
@@ -19,7 +20,9 @@ internal sealed class RequestAttempts(
         CancellationToken cancellationToken
     )
     {
-        return stored.Request is SignRequest ? screening.SignAsync(stored, report, WithAsync, cancellationToken) : WithAsync([]);
+        return stored.Request is SignRequest ? gate.PassAsync(stored, report, approvals, SignAsync, cancellationToken) : WithAsync([]);
+
+        Task<Attempt> SignAsync() => screening.SignAsync(stored, report, WithAsync, cancellationToken);
 
         Task<Attempt> WithAsync(IEnumerable<GivenApproval> clearances) =>
             ExecuteAsync(stored, new ApprovedRequest(report, stored.Request, [.. approvals, .. clearances], stored), cancellationToken);

@@ -10,6 +10,7 @@ internal sealed partial class RequestExecution(
     IndirectSigning indirect,
     SessionJournals journals,
     FreezeView freezes,
+    DepositGate gate,
     ApprovalScreen screen,
     ApprovalInstruments instruments,
     TimeProvider time,
@@ -83,6 +84,8 @@ internal sealed partial class RequestExecution(
             await SynchroniseAsync(stored, cancellationToken);
         if (stored.Request is not SignRequest)
             await freezes.FollowAsync(stored.Request);
+        if (stored.Request is ChangePolicyRequest change)
+            await gate.FollowAsync(change, report, cancellationToken);
         return stored.Report!;
     }
 

@@ -1,3 +1,4 @@
+using VaultGrid.Crypto.Ethereum;
 using VaultGrid.Model.Effects;
 
 namespace VaultGrid.Grains.Wallets;
@@ -21,7 +22,7 @@ internal sealed partial class ChainWatcher
         var firstBlock = own?.FirstBlock ?? _state.Tip.Number + 1;
         if (own is null && await MisdeclaredAsync(account, cancellationToken) is { } misdeclared)
             return misdeclared;
-        if (own is null && await AddAsync(account, firstBlock) is { } unadded)
+        if (own is null && await AddAsync(account, firstBlock, await OpeningCoinAsync(account, cancellationToken)) is { } unadded)
             return unadded;
         return rescanFrom is { } from ? await BeginRescanAsync(new Rescan(account.Name, firstBlock, from)) : null;
     }
@@ -92,13 +93,22 @@ internal sealed partial class ChainWatcher
             : null;
     }
 
-    private Task<Refusal?> AddAsync(WalletAccount account, ulong firstBlock)
+    private async Task<UInt256?> OpeningCoinAsync(WalletAccount account, CancellationToken cancellationToken)
+    {
+        if (tokens.KeyOf(account.Name)?.Policy.Rules?.DepositScreener is null || chain.BalanceHistory is not { } history)
+            return null;
+        var read = await history.BalancesAsync([account.Address], _state.Tip, cancellationToken);
+        return read.Is(out var balances, out _) ? balances[0] : default(UInt256?);
+    }
+
+    private Task<Refusal?> AddAsync(WalletAccount account, ulong firstBlock, UInt256? openingCoin)
     {
         var addresses = chain
             .OwnAddresses(account)
             .Select(own => new WatchedAddress(account.Name, chain.Id, own.Address, null, own.Path, firstBlock)
             {
                 NeedsProof = account.Key is null ? true : null,
+                OpeningCoin = openingCoin,
             });
         return ChangeAsync(change => change.Addresses = [.. addresses]);
     }

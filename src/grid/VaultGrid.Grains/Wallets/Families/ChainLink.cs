@@ -136,6 +136,8 @@ internal abstract class ChainLink : IDisposable
     /// <summary>Why this chain's deposits can't be swept as ordered; null where they can.</summary>
     public virtual string? SweepFault(OrderSweeps order) => null;
 
+    public abstract IChainGate OpenGate(GateBooks books);
+
     public abstract ISweepChain OpenSweeps(SweepTerms terms, SweepPayments payments, SweepStores stores, TimeProvider time);
 
     public abstract void Dispose();

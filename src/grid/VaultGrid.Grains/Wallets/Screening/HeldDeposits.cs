@@ -16,6 +16,9 @@ internal sealed record HeldDeposits(IReadOnlyList<HeldSum> Sums, long Version)
     /// <summary>The last block that the watcher has read; null where nothing is screened. A later coin may be held too.</summary>
     public ulong? ReadThrough { get; init; }
 
+    /// <summary>The screened account's rescan. A coin from before its watcher may be held once that comes to it.</summary>
+    public Rescan? Rescan { get; init; }
+
     public bool IsEmpty => Sums.Count == 0;
 
     /// <summary>Bitcoin: how much of its other coins the account must keep, for frozen deposits whose own coins are spent.</summary>

@@ -35,7 +35,7 @@ internal sealed class HeldFunds(ChainLink chain, AccountLedger ledger, IDepositS
         var isScreened = terms.Rules?.DepositScreener is not null;
         var watch = isScreened && Account.Parent is null ? await store.FindWatchAsync(Account.Chain, cancellationToken) : null;
         var held = await store.HeldAtAsync(Account.Chain, Account.Address, cancellationToken);
-        Held = held with { ReadThrough = held.IsWatched ? watch?.ReadThrough() : null };
+        Held = held with { ReadThrough = held.IsWatched ? watch?.ReadThrough() : null, Rescan = watch?.RescanOf(Account.Name) };
         _holdsNothing = !isScreened && held.IsEmpty ? key.PolicyHash : null;
     }
 

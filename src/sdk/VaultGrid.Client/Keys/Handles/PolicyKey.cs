@@ -173,6 +173,7 @@ internal abstract class PolicyKey(GridCaller caller, PolicyKeyState opened) : Ke
                     or RefusalCode.PolicyWaiting
                     or RefusalCode.PolicyRules
                     or RefusalCode.ScreeningWaits
+                    or RefusalCode.ScreeningHeld
                     or RefusalCode.KeyFrozen
             } reason
         )

@@ -71,6 +71,7 @@ internal static class ProblemStatus
             or RefusalCode.PolicySuperseded
             or RefusalCode.PolicyWaiting
             or RefusalCode.ScreeningWaits
+            or RefusalCode.ScreeningHeld
             or RefusalCode.KeyFrozen
             or RefusalCode.ScreeningRefused
             or RefusalCode.StateStale

@@ -53,7 +53,8 @@ export class Payer {
             return await this.checkAndSign(payment, order);
         } catch (error) {
             // If this fails too, the payment is dropped when it expires.
-            if (hasCode(error, 'policy.rules', 'screening.refused', 'call.denied', 'wallet.signature') && !payment.requestId)
+            const refused = hasCode(error, 'policy.rules', 'screening.refused', 'screening.held', 'call.denied', 'wallet.signature');
+            if (refused && !payment.requestId)
                 await this.rest.post(route`/wallet/accounts/${name}/payments/${order.id}/cancel`, { freeId: true }).catch(() => undefined);
             throw error;
         }

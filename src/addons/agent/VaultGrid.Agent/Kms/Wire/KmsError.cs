@@ -36,6 +36,7 @@ internal sealed record KmsError(string Type, string Message, int Status = 400)
             or RefusalCode.PolicyRules
             or RefusalCode.PolicyWaiting
             or RefusalCode.ScreeningWaits
+            or RefusalCode.ScreeningHeld
             or RefusalCode.KeyFrozen
             or RefusalCode.ScreeningRefused
             or RefusalCode.RequestRejected

@@ -140,6 +140,8 @@ internal sealed class BitcoinLink(string name, ChainSettings settings, TimeProvi
             ? null
             : "Bitcoin deposits are gathered within their account and pay their own fee: give neither a payee nor a gas account";
 
+    public override IChainGate OpenGate(GateBooks books) => new BitcoinGate(this, books);
+
     public override ISweepChain OpenSweeps(SweepTerms terms, SweepPayments payments, SweepStores stores, TimeProvider time) =>
         new BitcoinSweeps(_client, Coin, terms, payments, stores.Sweeps, stores.Deposits, time);
 

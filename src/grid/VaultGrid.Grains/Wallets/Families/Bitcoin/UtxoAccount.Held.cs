@@ -77,7 +77,10 @@ internal sealed partial class UtxoAccount
         return Where(coin =>
             deposits.Contains(coin.Outpoint.ToString())
             || (read + coin.Confirmations <= height && !own.Contains(coin.Outpoint.Transaction.ToString()))
+            || AwaitsRescan(height + 1 - coin.Confirmations)
         );
+
+        bool AwaitsRescan(ulong block) => held.Rescan is { } rescan && block >= rescan.Next && block < rescan.FirstBlock;
 
         HashSet<Outpoint> Where(Func<Coin, bool> isHeld) => [.. coins.Where(isHeld).Select(coin => coin.Outpoint)];
     }

@@ -113,6 +113,8 @@ internal sealed class EvmLink : ChainLink, IBalanceHistory
     public override Outcome<Transfer> WithBuilt(Transfer transfer, OrderPayment order, WalletAccount account) =>
         BuiltTransaction.AddTo(transfer, order, account);
 
+    public override IChainGate OpenGate(GateBooks books) => new EvmGate(this, books);
+
     public override ISweepChain OpenSweeps(SweepTerms terms, SweepPayments payments, SweepStores stores, TimeProvider time) =>
         new EvmSweeps(_client, this, terms, payments, stores, time);
 

@@ -1,0 +1,89 @@
+using VaultGrid.Chain.Evm;
+using VaultGrid.Grains.Approvals;
+
+namespace VaultGrid.Grains.Wallets;
+
+/// <summary>Lets a transaction through if each of its coins is clean. A coin is spent once, so nothing has to be reserved.</summary>
+internal sealed class BitcoinGate(ChainLink chain, GateBooks books) : IChainGate
+{
+    // Signatures don't tell Bitcoin's networks apart, so the coins say which one is meant.
+    public async Task<Outcome<Passage>?> CheckAsync(string named, Spending spending, CancellationToken cancellationToken)
+    {
+        if (spending.Request.Algorithm != SigningAlgorithm.BitcoinTransaction)
+            return null;
+        var inputs = spending.Reading.Spends;
+        var coins = await books.Deposits.FindCoinsAsync(chain.Id, inputs, cancellationToken);
+        if (coins.Any(IsUncleared))
+        {
+            if (await CancelsFrozenAsync([.. coins.Where(IsUncleared)], spending, cancellationToken))
+                return Passage.Free;
+            var returned = await books.ReturnedAsync(spending, cancellationToken);
+            return Passage.Unless(coins.Where(coin => IsUncleared(coin) && coin.Coin != returned?.Coin).Select(Held).FirstOrDefault());
+        }
+
+        // The change of what the wallet has sent is clean before the watcher sees it.
+        var sent = await books.Deposits.FindSentAsync(chain.Id, inputs.Select(TransactionOf).Distinct(), cancellationToken);
+        var own = await books.OwnAsync(
+            spending,
+            [.. coins.Select(coin => coin.Account), .. sent.Select(one => one.Account)],
+            cancellationToken
+        );
+        if (own.Count == 0)
+            return null;
+        var change = sent.Where(one => own.ContainsKey(one.Account)).Select(one => one.Hash).ToHashSet();
+        var unknown = inputs
+            .Except(coins.Where(coin => own.ContainsKey(coin.Account)).Select(coin => coin.Coin!))
+            .FirstOrDefault(input => !change.Contains(TransactionOf(input)));
+        var refusal = unknown is null ? null : spending.Doubt($"no watcher has seen the coin {unknown} come: wait, or rescan its block");
+        foreach (var account in own.Values)
+            refusal ??= await CheckMingledAsync(account, spending, cancellationToken);
+        return Passage.Unless(refusal);
+    }
+
+    private static string TransactionOf(string coin) => coin.Split(':')[0];
+
+    private static bool IsUncleared(Movement coin) => coin.Screening?.Holds() is true || coin.AwaitsHold();
+
+    private static Refusal Held(Movement coin) =>
+        new(RefusalCode.ScreeningHeld, $"the coin {coin.Coin} is the held deposit {coin.Id}: have it released, or cancel and pay anew");
+
+    private static bool Asks(Payment payment, Spending spending) =>
+        payment.Pending() is { } pending && PublicBytes.Equal(pending.Transaction.Span, spending.Report.Document.Span);
+
+    // The coins return to the account, and the freeze follows them.
+    private async Task<bool> CancelsFrozenAsync(List<Movement> held, Spending spending, CancellationToken cancellationToken)
+    {
+        if (held.Exists(coin => coin.Screening?.State != ScreeningState.Frozen))
+            return false;
+        var underWay = await books.Accounts.ListUnderWayAsync(held[0].Account, cancellationToken);
+        return underWay.Any(payment => Asks(payment, spending) && payment.Pending()!.Cancels);
+    }
+
+    // A deposit that was frozen after its coin was spent is owed by all coins. Only the wallet's payments can be added up against that.
+    private async Task<Refusal?> CheckMingledAsync(WalletAccount account, Spending spending, CancellationToken cancellationToken)
+    {
+        var frozen = (await books.Deposits.HeldAtAsync(chain.Id, account.Address, cancellationToken)).Mingled;
+        if (frozen.IsZero)
+            return null;
+        var refusal = new Refusal(
+            RefusalCode.ScreeningHeld,
+            $"'{account.Name}' must keep the amount of a frozen deposit: only the wallet pays from it, and only the rest"
+        );
+        var underWay = await books.Accounts.ListUnderWayAsync(account.Name, cancellationToken);
+        if (underWay.FirstOrDefault(payment => Asks(payment, spending)) is not { } asked)
+            return refusal;
+        if (asked.Sweep is not null || asked.Pending()!.Cancels)
+            return null;
+
+        var tip = (await books.Deposits.FindWatchAsync(chain.Id, cancellationToken)).StillStored().Tip.Number;
+        var clean =
+            from coin in await books.Deposits.ListMovementsAsync(account.Name, 0, tip, cancellationToken)
+            where coin.IsIncoming() && coin.IsOnChain() && coin.Reference is null && !(coin.SpentIn <= tip) && !IsUncleared(coin)
+            select coin.Amount;
+        var leaving =
+            from payment in underWay
+            where payment.Sweep is null && !(payment.Receipt?.BlockNumber <= tip)
+            select payment.Amount.Plus(payment.Versions.Max(version => version.MaxFee));
+        return clean.Total().Minus(leaving.Total()) >= frozen ? null : refusal;
+    }
+}

@@ -1,0 +1,44 @@
+using VaultGrid.Grains.Approvals;
+
+namespace VaultGrid.Grains.Wallets;
+
+/// <summary>What the gates of all families look up.</summary>
+internal sealed class GateBooks(IDepositStore deposits, IWalletStore accounts, IRequestPayments payments)
+{
+    public IDepositStore Deposits => deposits;
+
+    public IWalletStore Accounts => accounts;
+
+    public Task<Outcome<ExtendedPublicKey>> SignerAsync(Spending spending, CancellationToken cancellationToken) =>
+        payments.PayerKeyAsync(spending.Request, spending.Policy.KeyId, cancellationToken);
+
+    /// <summary>Those of some accounts that have the signing key. Anybody can claim an address, and nobody screens for a claim.</summary>
+    public async Task<Dictionary<string, WalletAccount>> OwnAsync(
+        Spending spending,
+        IEnumerable<string> names,
+        CancellationToken cancellationToken
+    )
+    {
+        var own = new Dictionary<string, WalletAccount>();
+        foreach (var name in names.Distinct())
+        {
+            if (await accounts.FindAccountAsync(name, cancellationToken) is { } account && account.Key == spending.Request.Key)
+                own[name] = account;
+        }
+
+        return own;
+    }
+
+    /// <summary>The held deposit for whose return the wallet has written just this request.</summary>
+    public async Task<Movement?> ReturnedAsync(Spending spending, CancellationToken cancellationToken)
+    {
+        var report = spending.Report;
+        if (CallDocument.Is(report.Request.Span) || await accounts.FindPaymentAsync(report.RequestId, cancellationToken) is not { } payment)
+            return null;
+        if (DepositReturns.DepositOf(payment.Id) is not { } id || payment.Pending() is not { Cancels: false } pending)
+            return null;
+        if (!PublicBytes.Equal(pending.Request.Span, report.Request.Span))
+            return null;
+        return (await deposits.FindMovementsAsync([id], cancellationToken)).FirstOrDefault(deposit => deposit.Screening?.Holds() is true);
+    }
+}
