@@ -7,14 +7,14 @@ ALTER TABLE wallet_movement ADD COLUMN swept boolean NOT NULL DEFAULT false;
 ALTER TABLE wallet_movement ADD COLUMN counted text NOT NULL DEFAULT '';
 ALTER TABLE wallet_movement ADD COLUMN counted_at text NOT NULL DEFAULT '';
 
-CREATE INDEX wallet_deposit_miscounted ON wallet_movement (chain, sequence) WHERE counted <> CASE
+CREATE INDEX wallet_deposit_miscounted ON wallet_movement (chain, sequence) WHERE CAST(counted <> CASE
     WHEN screening IS NULL OR screening <> 'held' OR state = 'lost' THEN ''
     WHEN state = 'seen' THEN 'Seen'
     WHEN hold IS NULL THEN 'Held'
     WHEN hold = 'blocked' THEN 'Blocked'
     WHEN swept OR sweep IS NOT NULL OR spent_in IS NOT NULL THEN 'Moved'
     ELSE 'Frozen'
-END;
+END AS integer) = 1;
 
 CREATE TABLE wallet_held (
     place text COLLATE "C" NOT NULL,
@@ -40,7 +40,7 @@ DROP INDEX wallet_deposit_by_pile;
 CREATE INDEX wallet_deposit_screened ON wallet_movement (account, screening, COALESCE(hold, ''), number)
     WHERE screening IS NOT NULL;
 CREATE INDEX wallet_deposit_credited ON wallet_movement (account, state, number) WHERE kind = 'deposit' AND screening IS NULL;
-CREATE INDEX wallet_deposit_keeping ON wallet_movement (account, address, state)
+CREATE INDEX wallet_deposit_keeping ON wallet_movement (account, address, state, number)
     WHERE screening = 'held' AND coin IS NULL AND hold IS NULL;
 CREATE INDEX wallet_deposit_held_in_sweep ON wallet_movement (account, screening, sweep)
     WHERE screening IS NOT NULL AND sweep IS NOT NULL;

@@ -28,7 +28,7 @@ internal sealed class HeldStore(ISqlTables tables, IGrainStorageSerializer seria
         var query = new SqlStatement(
             """
             SELECT record FROM wallet_movement WHERE account = @account AND screening = 'held' AND sweep IS NOT NULL
-                AND sweep IN (SELECT number FROM wallet_sweep WHERE account = @account AND under_way)
+                AND (SELECT under_way FROM wallet_sweep WHERE account = @account AND number = wallet_movement.sweep)
             """,
             ("@account", account)
         );

@@ -37,12 +37,13 @@ internal sealed class HeldSums(ISqlTables tables, IGrainStorageSerializer serial
         return await FindAsync(chain, places, cancellationToken);
     }
 
+    // PostgreSQL takes a bare "<>" to fit nearly every row, and would read the table instead of the index.
     private Task<List<Miscounted>> ListMiscountedAsync(string chain, CancellationToken cancellationToken) =>
         tables.ListAsync(
             new(
                 $"""
                 SELECT record, counted, counted_at, {Kind}, (SELECT counts FROM wallet_watch WHERE chain = @chain)
-                FROM wallet_movement WHERE chain = @chain AND counted <> {Kind} ORDER BY sequence LIMIT @limit
+                FROM wallet_movement WHERE chain = @chain AND CAST(counted <> {Kind} AS integer) = 1 ORDER BY sequence LIMIT @limit
                 """,
                 ("@chain", chain),
                 ("@limit", CountedAtOnce)

@@ -17,7 +17,7 @@ internal sealed class SweepStore(ISqlTables tables, IGrainStorageSerializer seri
             SELECT 1 FROM wallet_movement AS keeping
             WHERE account = @account AND address = wallet_movement.address AND state = 'final'
                 AND screening = 'held' AND coin IS NULL AND hold IS NULL
-            LIMIT 1) IS NULL
+            ORDER BY number LIMIT 1) IS NULL
         """;
 
     public Task<bool> AddAsync(Sweep sweep) =>

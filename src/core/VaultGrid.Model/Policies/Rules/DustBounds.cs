@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Diagnostics.CodeAnalysis;
 using VaultGrid.Model.Json;
 
 namespace VaultGrid.Model.Rules;
@@ -12,7 +13,7 @@ internal static class DustBounds
     {
         if (!reader.Has(Member))
             return [];
-        var bounds = reader.All<RuleAmount>(Member, RuleAmount.TryParse, PolicyRules.NameLimit);
+        var bounds = reader.All<RuleAmount>(Member, TryParse, PolicyRules.NameLimit);
         var written = bounds.Select(bound => bound.ToString()).ToList();
         if (bounds.IsEmpty || !written.SequenceEqual(written.Order(StringComparer.Ordinal)))
             reader.Fail($"'{Member}' has at least one amount, and they stand in ordinal order");
@@ -33,4 +34,8 @@ internal static class DustBounds
         bool IsAmount(RuleAmount bound) =>
             rules.Tokens.Any(token => token.Symbol == bound.Symbol && bound.TryCount(token.Decimals, out var units) && !units.IsZero);
     }
+
+    // One policy has one text.
+    private static bool TryParse(string text, [NotNullWhen(true)] out RuleAmount? bound) =>
+        RuleAmount.TryParse(text, out bound) && bound.ToString() == text;
 }

@@ -15,7 +15,8 @@ internal static class FreezeNotes
         return (await grains.Account(deposit.Account).NoteAsync([note], CancellationToken.None)).Refusal is { } unnoted
             ? new Refusal(
                 RefusalCode.GridUnavailable,
-                $"the deposit is {found.Screening.State.Name()}, but a restored database would forget that: repeat it ({unnoted.Detail})"
+                $"the deposit is {found.Screening.State.Name()}, but a restored database would forget that ({unnoted.Detail}): "
+ + "send the same verdict again, or back the database up"
             )
             : judged;
     }

@@ -23,8 +23,10 @@ export function watcherState(watch) {
   return aside('Credit a deposit once it is final.');
 }
 
-const whyHeld = ({ reason, screeners }) =>
-  reason ? aside('Refused: ', quoted(reason)) : aside('Waits for screening by ', said(screeners.join(' and ')));
+const whyHeld = ({ state, reason, screeners }) =>
+  reason
+    ? aside(state === 'frozen' ? 'Frozen: ' : 'Refused: ', quoted(reason))
+    : aside('Waits for screening by ', said(screeners.join(' and ')));
 
 // The sender is left out: people copy addresses from such lists, and look-alikes pay dust to get into them.
 export const depositTable = deposits =>
@@ -37,7 +39,7 @@ export const depositTable = deposits =>
       State: deposit => [
         badge(deposit.state),
         deposit.wasFinal && aside('It had been final: take its credit back.'),
-        deposit.state === 'held' && whyHeld(deposit.screening),
+        ['held', 'blocked', 'frozen'].includes(deposit.state) && whyHeld(deposit.screening),
       ],
       Transaction: deposit => hash(deposit.hash),
       Seen: deposit => time(deposit.seen),
