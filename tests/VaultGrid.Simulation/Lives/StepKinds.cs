@@ -40,6 +40,8 @@ internal static class StepKinds
         new("deposit", 4, TakesDeposits, (scene, dice) => scene.Business!.Deposits.DepositAsync(dice)),
         new("take-held", 4, setup => setup.IsScreened, HeldPlays.TakeAsync),
         new("try-every-way", 0, setup => setup.IsScreened, (scene, _) => new HeldPlays(scene).TryEveryWayAsync()) { RunsAlone = true },
+        new("block-deposits", 0, setup => setup.IsScreened, (scene, _) => new ReviewPlays(scene).BlockAsync()) { RunsAlone = true },
+        new("freeze-deposits", 0, setup => setup.IsScreened, (scene, _) => new ReviewPlays(scene).FreezeAsync()) { RunsAlone = true },
         new("sweep", 2, TakesDeposits, (scene, _) => scene.Business!.Deposits.SweepAsync()),
     ];
 

@@ -17,6 +17,7 @@ internal sealed class Desk : IDisposable
     {
         (Estate, Chain) = (estate, chain);
         (Backend, Screener) = (NewIdentity("backend"), NewIdentity("screen"));
+        Reviewer = setup.IsScreened ? NewIdentity("carol") : null;
         Grid = estate.Home.GridFor(Backend.Certificate.Identity, World.Clock);
         OwnKey = setup.HasOwnKey ? PrivateKey.Take(RandomNumberGenerator.GetBytes(32)).Value : null;
         IsScreened = setup.IsScreened || (!setup.HasOwnKey && dice.OneIn(4));
@@ -32,6 +33,9 @@ internal sealed class Desk : IDisposable
     public TlsIdentity Backend { get; }
 
     public TlsIdentity Screener { get; }
+
+    /// <summary>Null unless the seed makes the wallet a screened one.</summary>
+    public TlsIdentity? Reviewer { get; }
 
     /// <summary>The grid as the backend calls it.</summary>
     public IVaultGrid Grid { get; }
@@ -77,7 +81,12 @@ internal sealed class Desk : IDisposable
         TestGrid.Policy(KeptKey.Name, 2, Estate.Admins.Papers.Admins, null, "m/44/60/*/0/*", "m/84/1/*/*/*") with
         {
             Algorithms = [SigningAlgorithm.EthereumTransaction, SigningAlgorithm.BitcoinTransaction],
-            Permissions = [.. new[] { Backend, Screener }.Select(client => KeyGrant.For(client.Certificate, KeyOperations.Sign))],
+            Permissions =
+            [
+                .. new[] { Backend, Reviewer, Screener }
+                    .OfType<TlsIdentity>()
+                    .Select(client => KeyGrant.For(client.Certificate, KeyOperations.Sign)),
+            ],
             Rules = PolicyRules
                 .Create(
                     Rules.Select(rule => PolicyRule.Understand(rule).Value),
@@ -86,6 +95,8 @@ internal sealed class Desk : IDisposable
                     []
                 )
                 .Value.WithDepositScreener(IsScreened ? "screen" : null)
+                .Value.WithReviewers(Reviewer is null ? [] : ["carol"])
+                .Value.WithBlockedBelow(Reviewer is null ? [] : [new("2", Chain.Coin)])
                 .Value.WithScreenedSweeps(true),
         };
 
@@ -119,6 +130,7 @@ internal sealed class Desk : IDisposable
     {
         Backend.Dispose();
         Screener.Dispose();
+        Reviewer?.Dispose();
         OwnKey?.Dispose();
     }
 

@@ -16,7 +16,7 @@ internal static class FreezeNotes
             ? new Refusal(
                 RefusalCode.GridUnavailable,
                 $"the deposit is {found.Screening.State.Name()}, but a restored database would forget that ({unnoted.Detail}): "
- + "send the same verdict again, or back the database up"
+                    + "send the same verdict again, or back the database up"
             )
             : judged;
     }
