@@ -75,14 +75,15 @@ internal static class SignResultText
         return pending.Reason is { } reason ? report.Field("reason", reason) : report;
     }
 
+    // Scripts search the answer for a member's name, so none of a signature stands here again.
     private static JsonObject Json(SignedInput signed) =>
         new()
         {
             ["algorithm"] = signed.Input.Algorithm.Name,
-            ["path"] = signed.Input.Path.ToString(),
+            ["signerPath"] = signed.Input.Path.ToString(),
             ["data"] = Hex.Encode(signed.Input.Data.Span),
             ["tweak"] = signed.Input.Tweak?.ToString(),
-            ["publicKey"] = Hex.Encode(signed.PublicKey.Span),
+            ["signer"] = Hex.Encode(signed.PublicKey.Span),
             ["xpub"] = signed.Account?.ToString(),
         };
 

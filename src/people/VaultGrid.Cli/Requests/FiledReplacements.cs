@@ -9,6 +9,8 @@ namespace VaultGrid.Cli.Requests;
 /// </summary>
 internal static class FiledReplacements
 {
+    public const string Member = "replacements";
+
     // The history has no index by hash, so the search ends somewhere, and then says so.
     private const int MaxPages = 50;
 
@@ -34,7 +36,7 @@ internal static class FiledReplacements
             report.Field("replacement", $"request {id}, signed {UtcTime.Format(status.Changed)}{transaction}");
         }
 
-        report.Json["replacements"] = shown;
+        report.Json[Member] = shown;
         if (whyIncomplete is null)
             return;
         report.Json["replacementsIncomplete"] = whyIncomplete;

@@ -13,6 +13,12 @@ namespace VaultGrid.Cli.Verifying;
 /// <summary>A file with the JSON of a signature, or of a request's status that has one.</summary>
 internal sealed class SavedAnswer(string path, JsonObject json)
 {
+    /// <summary>Tells of the signatures in the file that <see cref="Verify"/> passes over.</summary>
+    public IReadOnlyList<string> Warnings =>
+        json[FiledReplacements.Member] is null or JsonArray { Count: 0 }
+            ? []
+            : ["its replacements are not verified: 'vaultgrid request status ID --hash HASH' verifies them"];
+
     // Not null for what 'sign' writes of a document with several parts.
     private JsonNode? Parts => json.ContainsKey("requestId") ? null : json[SignedBitcoinText.PartsMember];
 

@@ -43,22 +43,22 @@ internal sealed class SavedSignResult(string path, JsonObject json)
             throw SavedAnswer.Malformed(path);
         var input = new SignInput(algorithm, Bytes(saved, "data"))
         {
-            Path = PathOf(saved),
+            Path = PathOf(saved, "signerPath"),
             Tweak = TaprootTweak.TryParse(Text(saved, "tweak"), out var tweak) ? tweak : null,
         };
-        return new(input, Bytes(saved, "publicKey"), Text(saved, "xpub") is { } xpub ? ExtendedPublicKey.Parse(xpub).OrEnd() : null);
+        return new(input, Bytes(saved, "signer"), Text(saved, "xpub") is { } xpub ? ExtendedPublicKey.Parse(xpub).OrEnd() : null);
     }
 
     private SignaturePart PartOf(JsonNode? saved) =>
         new(
-            PathOf(saved),
+            PathOf(saved, "path"),
             Bytes(saved, "publicKey"),
             Bytes(saved, "signature"),
             Text(saved, "recoveryId") is [('0' or '1') and var digit] ? digit - '0' : null
         );
 
-    private DerivationPath PathOf(JsonNode? saved) =>
-        DerivationPath.Parse(Text(saved, "path") ?? throw SavedAnswer.Malformed(path)).OrEnd();
+    private DerivationPath PathOf(JsonNode? saved, string name) =>
+        DerivationPath.Parse(Text(saved, name) ?? throw SavedAnswer.Malformed(path)).OrEnd();
 
     private byte[] Bytes(JsonNode? saved, string name) =>
         Hex.TryDecode(Text(saved, name), out var bytes) ? bytes : throw SavedAnswer.Malformed(path);

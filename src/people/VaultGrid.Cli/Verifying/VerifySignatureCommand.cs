@@ -53,7 +53,8 @@ internal sealed class VerifySignatureCommand()
             .Line("the signature is valid")
             .Field("checked", string.Join(", ", checks))
             .Field("public key", Hex.Encode(signed.Signed.Parts[0].PublicKey.Span))
-            .AddAll(SignatureText.Signers(signed));
+            .AddAll(SignatureText.Signers(signed))
+            .WithWarnings(answer.Warnings);
         return Task.FromResult(SignatureText.Warned(run, report, signed));
     }
 }
