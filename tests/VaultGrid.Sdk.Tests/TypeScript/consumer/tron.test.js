@@ -60,6 +60,12 @@ test('staking and lending keep to type, receiver and limits', async () => {
     await refuses(builder.delegateResource(3001e6, client, 'ENERGY'));
 });
 
+test("enclaves check that a payee is the key's own address at its path", async () => {
+    const rawParameter = [TronWeb.address.toHex(signer.address), '1'].map((word) => word.padStart(64, '0')).join('');
+    await signer.signTransaction(await build(0, signer.address, { rawParameter }), { payeePath: path });
+    await assert.rejects(signer.signTransaction(await build(1), { payeePath: path }), { code: 'policy.rules' });
+});
+
 test('an active permission is used only for the account that the rules name', async () => {
     await signs(build(1e6, client, { permissionId: 2 }));
     await refuses(build(1001e6, client, { permissionId: 2 }));

@@ -23,14 +23,18 @@ export interface TronWebLike {
     utils: { transaction: { txCheck(transaction: never): boolean } };
 }
 
+export interface TronSignOptions {
+    /** For a transaction of another account, which has given this one a permission. */
+    otherAccount?: boolean;
+    /** For a sweep or a loan of energy: the path of the key's own address that receives it. */
+    payeePath?: string;
+}
+
 export interface TronSigner {
     /** In Base58. */
     readonly address: string;
-    /**
-     * Signs `raw_data_hex`, and answers a copy of the transaction with one more signature. The same transaction again counts once.
-     * A transaction of another account, which has given this one a permission, takes `otherAccount`.
-     */
-    signTransaction<T extends TronTransaction>(transaction: T, options?: { otherAccount?: boolean }): Promise<T & { signature: string[] }>;
+    /** Signs `raw_data_hex`, and answers a copy of the transaction with one more signature. The same transaction again counts once. */
+    signTransaction<T extends TronTransaction>(transaction: T, options?: TronSignOptions): Promise<T & { signature: string[] }>;
     /** Makes this the account of a `TronWeb`, so that its `trx.sign` and a contract's `send` sign here. */
     attach<T extends TronWebLike>(tronWeb: T): T;
 }
@@ -41,7 +45,7 @@ export async function tronSigner(key: Key, path: string): Promise<TronSigner> {
     const account = Buffer.concat([Buffer.of(addressPrefix), fromHex(ethereumAddressOf(publicKey))]);
     const address = createBase58check(sha256).encode(account);
 
-    async function signTransaction<T extends TronTransaction>(transaction: T, { otherAccount = false } = {}) {
+    async function signTransaction<T extends TronTransaction>(transaction: T, { otherAccount, payeePath }: TronSignOptions = {}) {
         const raw = failClosed("the transaction's raw_data_hex", () => fromHex(`0x${transaction.raw_data_hex}`), 'input.malformed');
         const id = sha256(raw);
         if (id.toString('hex') !== transaction.txID?.toLowerCase()) throw malformed("the transaction's txID is not that of its raw_data_hex");
@@ -50,7 +54,7 @@ export async function tronSigner(key: Key, path: string): Promise<TronSigner> {
         if (!otherAccount && !raw.includes(Buffer.concat([Buffer.of(0x0a, account.length), account])))
             throw malformed(`the transaction is not of the account at ${path}, ${address}`);
 
-        const answer = (await key.sign({ algorithm, path, transaction: raw })).signature;
+        const answer = (await key.sign({ algorithm, path, transaction: raw, payeePath })).signature;
         const compact = failClosed('the signature', () => Buffer.concat([fromHex(answer!.r), fromHex(answer!.s)]), 'enclave.fault');
         const recovered = failClosed(
             'the signature',
