@@ -12,6 +12,9 @@ public sealed record SolanaCall(string Program, ImmutableArray<byte> Data, param
     public static SolanaCall Pays(string from, string to, ulong lamports) =>
         new(SystemProgram, [2, 0, 0, 0, .. BitConverter.GetBytes(lamports)], from, to);
 
+    public static SolanaCall Assigns(string account, string program) =>
+        new(SystemProgram, [1, 0, 0, 0, .. SolanaDraft.BytesOf(program)], account);
+
     public static SolanaCall CreatesTokenAccount(string payer, string account, string wallet, string mint) =>
         new("ATokenGPvbdGVxr1b2hvZbsiqW5xWH25efTNsLJA8knL", [1], payer, account, wallet, mint, SystemProgram, TokenProgram);
 

@@ -25,6 +25,10 @@ public sealed class SolanaRuleTests
         ["stake that opens another account"] = NewStake.SetItem(1, NewStake[1] with { Accounts = [Other] }),
         ["stake that delegates another account"] = NewStake.SetItem(2, NewStake[2] with { Accounts = [Usdc, Other, Hot] }),
         ["stake with more moved in"] = NewStake.Insert(2, new(Stake, [17, 0, 0, 0, .. BitConverter.GetBytes(Sol)], Other, Account, Hot)),
+        ["stake with a key"] = SolanaCall
+            .Stakes(Hot, Other, Sol, account: Hot)
+            .SetItem(0, new(SolanaCall.SystemProgram, [0, 0, 0, 0, .. NewStake[0].Data.TakeLast(48)], Hot, Hot)),
+        ["assign to itself"] = [SolanaCall.Assigns(Hot, program: Hot)],
         ["unstake"] = [new(Stake, [5, 0, 0, 0], Account, Hot)],
         ["withdraw to another"] = [new(Stake, [4, 0, 0, 0, .. BitConverter.GetBytes(Sol)], Account, Other, Hot)],
         ["wrap"] =
@@ -56,6 +60,13 @@ public sealed class SolanaRuleTests
     [InlineData(true, "program", $"call calling {Other}/0xabcd")]
     [InlineData(false, "program", $"call calling {Other}/0xabce, {Hot}/0xabcd")]
     public void A_permit_fits_only_what_it_names(bool fits, string form, string permit) => Assert.Equal(fits, Permits(form, permit));
+
+    [Theory]
+    [InlineData(true, "stake with a key", "ownership to self calling system/CreateAccount")]
+    [InlineData(false, "assign to itself", "ownership to self calling system/CreateAccount")]
+    [InlineData(true, "assign to itself", "ownership to self")]
+    public void Only_calling_keeps_a_permit_for_stake_accounts_from_locking_the_payer(bool fits, string form, string permit) =>
+        Assert.Equal(fits, Permits(form, "staking", permit));
 
     [Theory]
     [InlineData(true, "stake", $"call at {Stake}", "transfer, ownership each 1 SOL")]
