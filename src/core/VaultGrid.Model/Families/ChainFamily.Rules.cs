@@ -40,6 +40,9 @@ public abstract partial class ChainFamily
     /// <summary>True for a contract, or a result of <see cref="OperationOf"/>, by which an unread call can move funds.</summary>
     internal virtual bool CanMoveFunds(string contractOrOperation) => false;
 
+    /// <summary>Staking or lending, for a result of <see cref="OperationOf"/> that binds coins so; null for one that binds none.</summary>
+    internal virtual EffectKind? BindingOf(string operation) => null;
+
     /// <summary>A chain as it is matched: chains that signatures don't tell apart have one key.</summary>
     internal virtual string ChainKeyOf(string chain) => chain;
 

@@ -60,6 +60,27 @@ public sealed class LoopholeTests
     }
 
     [Theory]
+    [InlineData("call calling DelegateResourceContract", 1)]
+    [InlineData("any calling FreezeBalanceV2Contract", 1)]
+    [InlineData("lending calling DelegateResourceContract", 1)]
+    [InlineData("staking calling stake/DelegateStake", 1)]
+    [InlineData("call calling DelegateResourceContract each 1 TRX", 0)]
+    [InlineData("lending calling UnDelegateResourceContract", 0)]
+    [InlineData("staking calling WithdrawBalanceContract", 0)]
+    [InlineData("staking calling stake/Deactivate", 0)]
+    public void Only_an_operation_that_binds_coins_undoes_limits_on_staking_and_lending(string permit, int warnings)
+    {
+        var rules = Lines(
+            "token tron:any/coin TRX 6",
+            "token solana:any/coin SOL 9",
+            "permit lending, staking each 5 SOL, 7000 TRX by payouts",
+            $"permit {permit} by payouts"
+        );
+
+        Assert.Equal(warnings, RuleReview.Loopholes(rules).Count);
+    }
+
+    [Theory]
     [InlineData("call", 0)]
     [InlineData("any", 1)]
     public void In_Bitcoin_a_call_is_only_data(string kind, int warnings) =>

@@ -68,6 +68,8 @@ public sealed class SolanaFamily : SignOnlyFamily
 
     internal override bool CanMoveFunds(string contractOrOperation) => SolanaOperations.CanMoveFunds(contractOrOperation);
 
+    internal override EffectKind? BindingOf(string operation) => SolanaOperations.Stakes(operation) ? EffectKind.Staking : null;
+
     internal override int PrefixLengthOf(string address) => 0;
 
     internal override bool Resembles(ReadOnlySpan<byte> bytes) => !SolanaTransaction.IsMalformed(TransactionOf(bytes));

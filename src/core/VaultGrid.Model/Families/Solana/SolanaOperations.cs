@@ -67,6 +67,11 @@ internal static class SolanaOperations
     public static bool CanMoveFunds(string programOrPrefix) =>
         programOrPrefix.Split('/')[0] is SolanaPrograms.System or SolanaPrograms.Token or SolanaPrograms.Token2022 or SolanaPrograms.Stake;
 
+    /// <summary>True for the instructions by which more SOL can be staked.</summary>
+    public static bool Stakes(string prefix) =>
+        Words("stake/Initialize stake/InitializeChecked stake/DelegateStake stake/Merge")
+            .Any(word => prefix.StartsWith(PrefixOf(word)!, StringComparison.Ordinal));
+
     private static string? DigitsOf(string program, string instruction)
     {
         if (instruction is ['0', 'x', .. { Length: > 0 and <= 2 * MaxBytes } digits])

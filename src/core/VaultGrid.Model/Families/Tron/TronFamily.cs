@@ -95,6 +95,14 @@ public sealed class TronFamily : SignOnlyFamily
                 or nameof(TronContractType.AssetIssueContract)
                 or nameof(TronContractType.WitnessCreateContract);
 
+    internal override EffectKind? BindingOf(string operation) =>
+        operation switch
+        {
+            nameof(TronContractType.FreezeBalanceV2Contract) => EffectKind.Staking,
+            nameof(TronContractType.DelegateResourceContract) => EffectKind.Lending,
+            _ => null,
+        };
+
     internal override int PrefixLengthOf(string address) => 1;
 
     internal override UInt256? WordOf(string address) =>

@@ -136,6 +136,8 @@ internal sealed class LoopholeSearch(PolicyRules rules, RuleMatcher open, RuleMa
     private IEnumerable<Effect> Ways(Effect harm)
     {
         var family = ChainFamilies.Of(harm.Chain).Value;
+        if (harm.Kind is EffectKind.Staking or EffectKind.Lending && !open.Rule.Functions.IsEmpty)
+            return open.Rule.Functions.Where(one => family.BindingOf(one.Selector) == harm.Kind).Select(one => By(one.Selector, harm));
         if (!open.Rule.Covers(harm.Kind) || family.AlgorithmsWith(harm.Kind).IsEmpty)
             return [];
         if (open.Rule.Functions.IsEmpty)
@@ -152,7 +154,16 @@ internal sealed class LoopholeSearch(PolicyRules rules, RuleMatcher open, RuleMa
             };
     }
 
-    // A forbid with 'from' leaves the other accounts open.
+    // A permit for calls fits these operations too.
+    private static Effect By(string operation, Effect harm)
+    {
+        var named = harm with { Operation = operation };
+        return named with { AsCall = named with { Kind = EffectKind.Call, Asset = null, Beneficiary = null } };
+    }
+
     private bool Passes(Effect harm) =>
-        open.Match(harm, Case, out _) == Fit.Yes && !rules.Forbids.Any(forbid => forbid.Rule.Paths.IsEmpty && forbid.Stops(harm, Case));
+        !IsForbidden(harm) && (open.Match(harm, Case, out _) == Fit.Yes || (open.PermitsAsCall(harm, Case) && !IsForbidden(harm.AsCall!)));
+
+    // A forbid with 'from' leaves the other accounts open.
+    private bool IsForbidden(Effect harm) => rules.Forbids.Any(forbid => forbid.Rule.Paths.IsEmpty && forbid.Stops(harm, Case));
 }
