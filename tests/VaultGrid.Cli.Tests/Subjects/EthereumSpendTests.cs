@@ -52,9 +52,10 @@ public sealed class EthereumSpendTests(LiveGrid live)
         var ruled = desk.Place("rules.txt", Encoding.UTF8.GetBytes(rules));
         _ = await desk.ShareAsync("shared-ruled", $"--rules {ruled} --permit \"$VAULTGRID_CLIENT_CERT\"");
 
-        _ = await desk.RunAsync(
-            $"vaultgrid {Order("small", Pay(0, 50))} --purpose test --out own.json; vaultgrid sign own.json --own-call"
-        );
+        var lost = Pay(0, 50, to: default(EthereumAddress));
+        _ = await desk.RunAsync($"vaultgrid {Order("small", lost)} --purpose test --out own.json");
+        var warnings = (await desk.AskAsync("sign own.json --own-call")).GetProperty("warnings");
+        Assert.Equal(TransactionWarnings.ToZeroAddress, Assert.Single(warnings.EnumerateArray()).GetString());
         _ = await desk.RunAsync($"vaultgrid {Order("large", Pay(1, 9000))} --purpose test --out large.json");
         await RefusedAsync(() => desk.RunAsync("vaultgrid sign large.json --own-call --json"));
 
@@ -68,13 +69,13 @@ public sealed class EthereumSpendTests(LiveGrid live)
         var audit = await desk.AskAsync("key audit shared-ruled --cluster 2 --node 2 --message 0x01");
         Assert.Contains("2/2", audit.GetProperty("participants").EnumerateArray().Select(node => node.GetString()));
 
-        static Eip1559Transaction Pay(ulong nonce, ulong milliether, ulong price = 10) =>
+        static Eip1559Transaction Pay(ulong nonce, ulong milliether, ulong price = 10, EthereumAddress? to = null) =>
             new()
             {
                 ChainId = Chain,
                 Nonce = nonce,
                 GasLimit = 21_000,
-                To = Somebody,
+                To = to ?? Somebody,
                 Value = milliether * 1_000_000 * Gwei,
                 MaxFeePerGas = price * Gwei,
                 MaxPriorityFeePerGas = price,

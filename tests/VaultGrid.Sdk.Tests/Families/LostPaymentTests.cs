@@ -15,7 +15,7 @@ public sealed class LostPaymentTests(WalletGrid grid)
     public async Task A_loss_goes_to_people_under_the_clause_and_is_warned_of_without_it()
     {
         var name = await grid.CreateSharedAsync(
-            $"permit transfer from {Careful} except losses each 1 ETH fee 0.01 ETH by local",
+            $"permit transfer from {Careful} except losses each 1 ETH, 1 USDC fee 0.01 ETH by local",
             $"permit transfer from {Careless} each 1 ETH fee 0.01 ETH by local",
             "permit transfer"
         );
@@ -39,6 +39,23 @@ public sealed class LostPaymentTests(WalletGrid grid)
             await key.SignAsync(Payment(Careful, Zero), new Authorisation.Approvals("burn"), Cancel).Must();
         await grid.ApproveAsync(RequestDocument.Parse(pending.Request.Span).Value.Request.Id);
         Assert.IsType<SignResult.Signed>(await key.ResumeAsync(pending.Request, Cancel).Must());
+
+        // In the wallet, people get the refused payment's id and nonce.
+        var account = await grid.Local.OpenFundedAccountAsync(new ClusterId(1), name, Cancel);
+        var order = new PaymentOrder
+        {
+            Id = "lost",
+            To = WalletGrid.Usdc,
+            Amount = "1",
+            Asset = "USDC",
+        };
+        var stopped = await grid.Local.Client.PayByOwnCallAsync(grid.Local.Identity, account.Name, order, Cancel);
+        Assert.Equal(RefusalCode.PolicyRules, stopped.Refusal?.Code);
+
+        var asked = await grid.Local.Client.Wallet.SendAsync(account.Name, order, Cancel).Must();
+        Assert.NotNull(asked.RequestId);
+        Assert.Equal(0, asked.Nonce);
+        Assert.Contains(asked.Warnings, warning => stopped.Refusal!.Detail.Contains(warning, StringComparison.Ordinal));
     }
 
     private static SignInput Payment(string from, string to)

@@ -7,23 +7,24 @@ internal sealed class OwnCallAnswers(IGrainFactory grains, PolicyView policies, 
 {
     public static bool IsOwnCall(SignRequest request) => request.Policy == default;
 
-    public async Task<Answer<RequestReport>> WarnAsync(
-        SubmitRequest call,
-        Answer<RequestReport> answer,
-        CancellationToken cancellationToken
-    )
+    /// <summary>What an own call asks to sign; null for anything else. Ask before signing, so that no signature waits for advice.</summary>
+    public async ValueTask<SigningReading?> ReadAsync(SubmitRequest call, CancellationToken cancellationToken)
     {
-        var refusal = answer.Refusal?.ToRefusal();
-        if (refusal is { Code: not RefusalCode.PolicyRules })
-            return answer;
         if (!RecentRequests.Read(call.Request.Span).Is(out var asked, out _) || asked.Request is not SignRequest sign || !IsOwnCall(sign))
-            return answer;
-
+            return null;
         var tokens = await TokensAsync(sign, cancellationToken);
-        if (RequestReadings.Of(sign, call.Document.Span, tokens) is not [var reading])
-            return answer;
-        if (refusal is not null)
-            return answer with { Refusal = Refused.Of(OwnCallWarnings.AddTo(refusal, reading)) };
+        return RequestReadings.Of(sign, call.Document.Span, tokens) is [var reading] ? reading : null;
+    }
+
+    public Answer<RequestReport> Warn(Answer<RequestReport> answer, SigningReading reading)
+    {
+        if (answer.Refusal?.ToRefusal() is { } refusal)
+            return refusal.Code == RefusalCode.PolicyRules
+                ? answer with
+                {
+                    Refusal = Refused.Of(OwnCallWarnings.AddTo(refusal, reading)),
+                }
+                : answer;
         var warnings = reading.Losses.AddRange(LongExpiry.Of(reading, time.GetUtcNow()));
         return warnings.IsEmpty ? answer : answer.Value! with { Warnings = warnings };
     }
@@ -37,7 +38,7 @@ internal sealed class OwnCallAnswers(IGrainFactory grains, PolicyView policies, 
         }
         catch (Exception exception) when (exception.MayPass())
         {
-            // A signature that is made and counted must not get lost over advice.
+            // Advice must stop no call, least of all one that is repeated for its signature.
             return TokenBook.BuiltIn;
         }
     }

@@ -41,8 +41,9 @@ internal sealed class RequestDesk(
         CancellationToken cancellationToken
     )
     {
+        var ownCall = command.Approvals.IsDefaultOrEmpty ? await ownCalls.ReadAsync(command.Submission, cancellationToken) : null;
         var answer = await CompletedAsync(request, await ExecuteLockedAsync(request, command, cancellationToken), cancellationToken);
-        return command.Approvals.IsDefaultOrEmpty ? await ownCalls.WarnAsync(command.Submission, answer, cancellationToken) : answer;
+        return ownCall is null ? answer : ownCalls.Warn(answer, ownCall);
     }
 
     // Approvals that came with the call have woken no account.

@@ -41,16 +41,12 @@ internal sealed record PaymentTerms(WalletAccount Account, WalletKey? Key, Addre
                 }
             );
 
-    /// <summary>The effects of that reading in approvers' words, who also know the tokens that the policy only names.</summary>
-    public IEnumerable<string> Tell(SigningSubject subject, ReadOnlyMemory<byte> transaction, SigningReading reading)
-    {
-        if (
-            Key?.Policy is { TokenNames.IsEmpty: false } policy
-            && SigningReader.Read(subject, Path, transaction.Span, policy.Book).Is(out var named, out _)
-        )
-            reading = named.SeenBy(Account.Address);
-        return reading.Effects.Select(effect => effect.Text);
-    }
+    /// <summary>That reading in approvers' words, who also know the tokens that the policy only names.</summary>
+    public SigningReading Tell(SigningSubject subject, ReadOnlyMemory<byte> transaction, SigningReading reading) =>
+        Key?.Policy is { TokenNames.IsEmpty: false } policy
+        && SigningReader.Read(subject, Path, transaction.Span, policy.Book).Is(out var named, out _)
+            ? named.SeenBy(Account.Address)
+            : reading;
 
     /// <summary>
     /// Refuses what no approval could have signed. Enclaves decide; this keeps such a payment from holding a nonce until it expires.

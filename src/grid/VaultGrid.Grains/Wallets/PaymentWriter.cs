@@ -312,6 +312,7 @@ internal sealed partial class PaymentWriter(
             FeeCeiling = ceiling,
             Expires = terms.Expiry(order.Expires, now),
         };
+        var told = terms.Tell(subject, draft.Transaction, reading);
         var payment = new Payment
         {
             Account = account.Name,
@@ -326,8 +327,8 @@ internal sealed partial class PaymentWriter(
             Asset = chain.Assets(terms.Tokens).UnitOf(transfer.Asset),
             Coin = chain.Coin.Unit(),
             Purpose = purpose,
-            Effects = [.. terms.Tell(subject, draft.Transaction, reading)],
-            Warnings = [.. doubts, .. reading.Warnings, .. draft.Warnings],
+            Effects = [.. told.Effects.Select(effect => effect.Text)],
+            Warnings = [.. doubts, .. reading.Warnings, .. told.Losses.Except(reading.Losses), .. draft.Warnings],
             Nonce = draft.Nonce,
             FurtherNonces = draft.FurtherNonces,
             RaisesFees = order.RaiseFees,

@@ -72,6 +72,13 @@ test('an active permission is used only for the account that the rules name', as
     await refuses(build(1e6, stranger, { permissionId: 2 }));
 });
 
+test('a handler that throws at a warning keeps the signature back', async (t) => {
+    const warned = async (_, ask) => ({ ...(await ask()), warnings: ['it is lost'] });
+    const key = await (await walletBehind(t, [[/execute-approved$/, warned]])).grid.key(name);
+    key.onWarning = assert.fail;
+    await assert.rejects((await tronSigner(key, path)).signTransaction(await build(1e6)), /it is lost/);
+});
+
 test("a contract's send signs here", async () => {
     const inputs = [{ name: 'to', type: 'address' }, { name: 'amount', type: 'uint256' }];
     const token = tronWeb.contract([{ type: 'function', name: 'transfer', inputs, outputs: [], stateMutability: 'nonpayable' }], usdt);
