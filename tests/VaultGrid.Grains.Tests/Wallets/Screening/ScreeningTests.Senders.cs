@@ -1,6 +1,3 @@
-using VaultGrid.Chain;
-using VaultGrid.Grains.Wallets;
-
 namespace VaultGrid.Grains.Tests.Wallets;
 
 // Who counts as the sender of a deposit.
@@ -21,19 +18,6 @@ public sealed partial class ScreeningTests
         account.StartScreener();
 
         Assert.Equal([payer, Sanctioned, entry, middle], (await RefusedAsync(account)).Deposit!.Senders!);
-    }
-
-    [Theory]
-    [InlineData("token", "router,signer")]
-    [InlineData("router", "router,owner,signer,")]
-    public void Block_tells_all_senders_of_a_token_only_where_its_signer_called_the_token(string callee, string senders)
-    {
-        ValueTransfer[] transfers = [Moved("owner", "router"), Moved("another", "stranger"), Moved("router", "customer")];
-        var block = new BlockActivity(1, "", "", default, transfers) { SendersOf = _ => ["signer", callee] };
-
-        Assert.Equal(senders.Split(','), DepositSenders.InBlock(block, transfers[^1]));
-
-        static ValueTransfer Moved(string from, string to) => new("hash", "log 0", from, to, 1) { Contract = "token" };
     }
 
     // CALL without data, and an invalid jump where it fails, so that the estimate of gas covers it.

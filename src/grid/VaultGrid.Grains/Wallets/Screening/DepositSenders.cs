@@ -24,9 +24,10 @@ internal sealed class DepositSenders(ChainLink chain)
         var named = block.SendersOf(transaction).ToList();
         if (transfer.Output is not null)
             return Bounded(named);
+        var payers = PayersOf(block, transfer);
         return named is [var signer, var callee] && callee == transfer.Contract
-            ? Bounded([transfer.From!, signer])
-            : Bounded([.. PayersOf(block, transfer), .. named, Untold]);
+            ? Bounded([.. payers, signer])
+            : Bounded([.. payers, .. named, Untold]);
     }
 
     /// <summary>Forgets what the nodes have told. A step asks about each transaction once.</summary>
@@ -35,16 +36,26 @@ internal sealed class DepositSenders(ChainLink chain)
     /// <summary>The deposit with all senders that the nodes can tell.</summary>
     public async Task<Movement> CompleteAsync(Movement deposit, CancellationToken cancellationToken)
     {
-        if (deposit is not { Transaction: { } transaction, Position: not TransferPlaces.Value } || IsComplete(deposit))
+        if (deposit is not { Transaction: { } transaction, Position: not TransferPlaces.Value } || IsSettled(deposit))
             return deposit;
         if (!_read.TryGetValue(transaction, out var senders))
             senders = _read[transaction] = await chain.SendersAsync(transaction, deposit.Block, cancellationToken);
         return deposit with { Senders = Bounded(senders(deposit)) };
     }
 
-    // A Bitcoin block's hash doesn't cover its witnesses, so what they show is one node's word.
-    private static bool IsComplete(Movement deposit) =>
-        deposit.Senders?.Contains(Untold) is false && (deposit.Coin is null || deposit.Screening is not null);
+    private static bool IsSettled(Movement deposit) =>
+        deposit switch
+        {
+            // Its case is named by a hash over its senders, so others would give it a second case.
+            { State: MovementState.Final, Screening: not null } => true,
+
+            // A trace doesn't tell the payers who found no room, so they stay untold.
+            { Coin: null, Senders.Count: > MostSenders } => true,
+
+            // A Bitcoin block's hash doesn't cover its witnesses, so what they show is one node's word.
+            { Coin: not null, Screening: null } => false,
+            _ => deposit.Senders?.Contains(Untold) is false,
+        };
 
     // A router may pass on what it took from somebody who neither signed nor called.
     private static List<string> PayersOf(BlockActivity block, ValueTransfer transfer)
