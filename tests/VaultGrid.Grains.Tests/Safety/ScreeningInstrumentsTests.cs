@@ -17,7 +17,7 @@ public sealed class ScreeningInstrumentsTests : IDisposable
     public void Dispose() => _directory.Delete(recursive: true);
 
     [Fact]
-    public async Task Silence_shows_behind_a_page_of_cases_for_reviewers_and_ends_with_the_verdict()
+    public async Task Silence_shows_behind_a_page_of_cases_for_reviewers_and_ends_when_a_younger_case_is_cleared()
     {
         var cancellation = TestContext.Current.CancellationToken;
         await using var services = new ServiceCollection().AddMetrics().BuildServiceProvider();
@@ -33,7 +33,9 @@ public sealed class ScreeningInstrumentsTests : IDisposable
         await instruments.LookAsync(names, cancellation);
         Assert.Equal(["vaultgrid.screening.oldest funds 1000", "vaultgrid.screening.silence funds 400"], Scrape(meters));
 
-        await store.SaveAsync(known with { Screening = known.Screening with { State = ScreeningState.Cleared }, Version = 2 });
+        var younger = CaseOf("another", age: 300);
+        var verdict = new GivenVerdict("client/screen", Clears: true, Now, "", default, default);
+        await store.SaveAsync(younger with { Screening = younger.Screening with { State = ScreeningState.Cleared, Verdicts = [verdict] } });
         await instruments.LookAsync(names, cancellation);
         Assert.Equal(["vaultgrid.screening.oldest funds 1000", "vaultgrid.screening.silence funds 0"], Scrape(meters));
     }

@@ -28,7 +28,7 @@ internal sealed class ScreeningInstruments
             "vaultgrid.screening.silence",
             () => Each(backlog => backlog.Unanswered),
             "s",
-            "The age of a key's oldest case that waits though all its parties are known."
+            "The age of a key's oldest case that its screener could decide, and has not passed over."
         );
     }
 
@@ -41,18 +41,30 @@ internal sealed class ScreeningInstruments
         _backlogs = backlogs;
     }
 
+    private static BacklogCase ViewOf(ScreeningCase one) =>
+        new(one.Sheet, one.Screening.Asked, one.Screening.Screeners, one.Screening.Verdicts.Select(verdict => verdict.By));
+
     private async Task<ScreeningBacklog> BacklogAsync(Hash256 key, CancellationToken cancellationToken)
     {
         var now = _time.GetUtcNow();
-        var backlog = default(ScreeningBacklog);
+        var backlog = new ScreeningBacklog();
         for (var after = ""; ; )
         {
             var page = await _store.ListAsync(key, ScreeningState.Waiting, after, PageSize, now, cancellationToken);
-            backlog = page.Aggregate(backlog, (sum, one) => sum.With(one.Sheet.Span, now - one.Screening.Asked));
+            foreach (var waiting in page.TakeWhile(_ => backlog.Unanswered is null))
+            {
+                if (backlog.SeemsUnanswered(ViewOf(waiting)))
+                    backlog.NoteCleared((await ClearedBehindAsync(waiting)).Select(ViewOf));
+                backlog.Add(ViewOf(waiting), now);
+            }
+
             if (backlog.Unanswered is not null || page.Count < PageSize)
                 return backlog;
             after = page[^1].Place();
         }
+
+        Task<IReadOnlyList<ScreeningCase>> ClearedBehindAsync(ScreeningCase waiting) =>
+            _store.ListAsync(key, ScreeningState.Cleared, waiting.Place(), ScreeningBacklog.LookAhead, now, cancellationToken);
     }
 
     // The metrics are there on a grid without screeners too.

@@ -43,7 +43,7 @@ internal static class ScreeningCheck
             yield return Finding.Warning(
                 subject,
                 $"its screener is silent: a case has had no verdict for {(long)silence.TotalMinutes} min",
-                "start the screener, or read in its log what is wrong with its lists"
+                "start the screener, or read in its log why it decides nothing"
             );
         if (backlog.Oldest is { } age && age >= OverdueAfter)
             yield return Finding.Warning(
@@ -55,20 +55,33 @@ internal static class ScreeningCheck
 
     private static async Task<Outcome<ScreeningBacklog>> BacklogAsync(SiteSurvey site, ClusterId cluster, Hash256 key)
     {
-        var backlog = default(ScreeningBacklog);
-        var pages = Listing.PagesAsync(
-            query => site.Grid.Wallet.ListScreeningsAsync(cluster, key, query, site.Run.Cancellation),
-            new ScreeningQuery()
-        );
-        await foreach (var listed in pages)
+        var backlog = new ScreeningBacklog();
+        var cleared = new ScreeningQuery { State = ScreeningStates.Cleared, Limit = ScreeningBacklog.LookAhead };
+        await foreach (var listed in Listing.PagesAsync(ListAsync, new ScreeningQuery()))
         {
             if (!listed.Is(out var page, out var refusal))
                 return refusal;
-            backlog = page.Items.Aggregate(backlog, (sum, one) => sum.With(one.Sheet.Span, site.Run.Now - one.Asked));
-            if (backlog.Unanswered is not null)
-                break;
+            foreach (var waiting in page.Items)
+            {
+                if (backlog.SeemsUnanswered(ViewOf(waiting)))
+                {
+                    if (!(await ListAsync(cleared with { After = waiting.Cursor })).Is(out var behind, out refusal))
+                        return refusal;
+                    backlog.NoteCleared(behind.Items.Select(ViewOf));
+                }
+
+                backlog.Add(ViewOf(waiting), site.Run.Now);
+                if (backlog.Unanswered is not null)
+                    return backlog;
+            }
         }
 
         return backlog;
+
+        Task<Outcome<Page<ScreeningStatus>>> ListAsync(ScreeningQuery query) =>
+            site.Grid.Wallet.ListScreeningsAsync(cluster, key, query, site.Run.Cancellation);
     }
+
+    private static BacklogCase ViewOf(ScreeningStatus one) =>
+        new(one.Sheet, one.Asked, one.Screeners, one.Verdicts.Select(verdict => verdict.By).OfType<string>());
 }
