@@ -1,5 +1,6 @@
 using System.CommandLine;
 using VaultGrid.Client;
+using VaultGrid.Model;
 using VaultGrid.Samples;
 
 var account = new Argument<string>("ACCOUNT")
@@ -24,13 +25,14 @@ command.SetAction(
             async (grid, identity, _) =>
             {
                 var options = new ListScreeningOptions { MaxAge = TimeSpan.FromDays(given.GetValue(maxAge)) };
-                var list = new ListScreening([given.GetRequiredValue(file)], options);
+                var keepsState = TryCreate(options.StateDirectory);
+                var list = new ListScreening([given.GetRequiredValue(file)], options with { IsDryRun = !keepsState });
                 var first = list.Current().OrThrow();
                 foreach (var warning in first.Lists[0].Warnings)
                     await Console.Error.WriteLineAsync($"warning: {warning}");
                 var screener = (await Screener.OpenAsync(grid, identity, given.GetRequiredValue(account), stop)).OrThrow();
                 screener.JudgesEverySheet = true;
-                screener.BookDirectory = Path.Combine(options.StateDirectory, "sweeps");
+                screener.BookDirectory = keepsState ? Path.Combine(options.StateDirectory, "sweeps") : null;
                 Console.WriteLine($"screening against {first.Count} addresses; Ctrl-C stops it");
                 await screener
                     .RunAsync(
@@ -48,8 +50,28 @@ return await command.Parse(args).InvokeAsync();
 static ScreeningAnswer Judge(ScreeningItem item, ListScreening list)
 {
     // An exception is no verdict: the case waits until the list is fit again.
-    var answer = list.Current().OrThrow().Judge(item.Sheet);
+    var lists = list.Current().OrThrow();
+    var answer = lists.Judge(item.Sheet);
+
+    // A key may have no reviewer, and a payment that waits can hold up those behind it.
+    if (answer == ScreeningAnswer.Later && item.Sheet.Kind != SheetKind.Deposit)
+        answer = ScreeningAnswer.Refuse($"nobody can tell whom it pays (list {lists.Name})");
     if (answer != ScreeningAnswer.Later)
         Console.WriteLine($"{item.Status.Payment ?? item.Status.Deposit?.Id ?? $"{item.Status.RequestId}"}: {answer}");
     return answer;
+}
+
+// A service's user may have no home.
+static bool TryCreate(string directory)
+{
+    try
+    {
+        Directory.CreateDirectory(directory);
+        return true;
+    }
+    catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
+    {
+        Console.Error.WriteLine($"warning: a restart forgets the list's size and the cleared sweeps; set XDG_STATE_HOME ({fault.Message})");
+        return false;
+    }
 }

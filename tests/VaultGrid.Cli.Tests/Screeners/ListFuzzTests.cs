@@ -33,7 +33,8 @@ public sealed class ListFuzzTests
     {
         if (!outcome.Is(out var list, out var refusal))
             return refusal.Detail[^20..];
-        return list.Addresses.All(address => Read(address).Is(out var alone, out _) && alone.Has(address))
+        var decoded = list.Addresses.Except(list.OfOtherChains).Except(list.Damaged);
+        return decoded.All(address => Read(address).Is(out var alone, out _) && alone.Has(address))
             ? $"{list.Form} {list.Addresses.Count}"
             : throw new DefectException("an address that was read is not read again");
     }

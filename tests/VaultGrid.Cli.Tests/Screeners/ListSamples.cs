@@ -28,7 +28,9 @@ internal static class ListSamples
                 + $"<Record_Count>{addresses.Length}</Record_Count></publshInformation>"
                 + Each(one => $"<sdnEntry><idList><id><idType>{Label}</idType><idNumber>{one}</idNumber></id></idList></sdnEntry>")
                 + "</sdnList>",
-            "advanced" => "<Sanctions><DateOfIssue><Year>2026</Year><Month>3</Month><Day>1</Day></DateOfIssue><DistinctParties>"
+            "advanced" => "<Sanctions><DateOfIssue><Year>2026</Year><Month>3</Month><Day>1</Day></DateOfIssue><ReferenceValueSets>"
+                + $"<FeatureTypeValues><FeatureType ID='887'>{Label}</FeatureType></FeatureTypeValues>"
+                + "</ReferenceValueSets><DistinctParties>"
                 + Each(one => $"<DistinctParty><Feature FeatureTypeID='887'><VersionDetail>{one}</VersionDetail></Feature></DistinctParty>")
                 + "</DistinctParties></Sanctions>",
             "enhanced" => "<sanctionsData><publicationInfo><dataAsOf>2026-03-01T00:00:00-05:00</dataAsOf></publicationInfo><entities>"

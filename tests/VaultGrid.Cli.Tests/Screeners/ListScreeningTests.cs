@@ -71,6 +71,19 @@ public sealed class ListScreeningTests : IDisposable
     }
 
     [Fact]
+    public void A_shrinking_is_noticed_where_nothing_may_be_written()
+    {
+        var options = new ListScreeningOptions { StateDirectory = _folder, IsDryRun = true, Time = _time };
+        var screening = new ListScreening([Path.Combine(_folder, "SDN.CSV")], options);
+        Write(Text("lines", Many(20)));
+        Assert.Null(screening.Current().Refusal);
+
+        Write(Evm);
+        AssertUnfit("had 20", screening);
+        Assert.Single(Directory.GetFiles(_folder));
+    }
+
+    [Fact]
     public void A_table_that_breaks_off_between_its_last_rows_is_noticed()
     {
         Write(Text("csv", Many(20)));

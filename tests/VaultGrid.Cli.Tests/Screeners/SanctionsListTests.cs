@@ -17,6 +17,26 @@ public sealed class SanctionsListTests
         Assert.Equal(text[0] == '<' ? new DateOnly(2026, 3, 1) : null, Read(text).Value.Published);
     }
 
+    [Theory, MemberData(nameof(EachForm))]
+    public void Addresses_of_other_chains_are_counted_as_such(string form)
+    {
+        string[] others = [$"t1{new string('Z', 33)}", $"4{new string('M', 94)}", new('5', 64)];
+
+        var list = Read(Text(form, [Evm, .. others])).Value;
+
+        Assert.Equal([Evm, .. others], list.Addresses);
+        Assert.Equal(others, list.OfOtherChains);
+        Assert.Empty(list.Warnings);
+    }
+
+    [Theory, InlineData("xml"), InlineData("advanced"), InlineData("enhanced"), InlineData("csv")]
+    public void A_long_word_under_another_label_is_no_address(string form)
+    {
+        var text = Text(form, Evm, new string('5', 64)).Replace("Digital Currency Address", "Registration", StringComparison.Ordinal);
+
+        Assert.Equal([Evm], Read(text).Value.Addresses);
+    }
+
     [Theory]
     [InlineData("70997970c51812dc3a010c7d01b50e0d17dc79c8", Evm)]
     [InlineData("Name;Wallet\r\nMallory;eip155:1:0X70997970C51812DC3A01\u200B0C7D01B50E0D17DC79C8", Evm)]
@@ -87,6 +107,7 @@ public sealed class SanctionsListTests
     {
         Assert.StartsWith(Evm[..^1], Assert.Single(Read(Text("xml", Tron, Evm[..^1])).Value.Warnings), StringComparison.Ordinal);
         Assert.True(Read(Text("xml", Tron, Evm[..^1])).Value.Has(Evm));
+        Assert.Equal([Tron, Evm[..^1]], Read(Text("xml", Tron, Evm[..^1])).Value.Addresses);
         Assert.Contains("end mark", Assert.Single(Read(Text("csv", Tron)[..^1]).Value.Warnings), StringComparison.Ordinal);
     }
 }

@@ -16,7 +16,9 @@ internal sealed class ScreenerLog(Screen screen, IReadOnlyList<string> paths)
         {
             Warn(path, list);
             var file = JsonOf(path, list);
-            file["addresses"] = new JsonArray([.. list.Addresses.Select(address => JsonValue.Create(address))]);
+            file["addresses"] = ArrayOf(list.Addresses);
+            file["ofOtherChains"] = ArrayOf(list.OfOtherChains);
+            file["damaged"] = ArrayOf(list.Damaged);
             files.Add((JsonNode)file);
             report.Line(LineOf(path, list));
         }
@@ -69,7 +71,14 @@ internal sealed class ScreenerLog(Screen screen, IReadOnlyList<string> paths)
         };
 
     private static string LineOf(string path, SanctionsList list) =>
-        $"{path}: {list.Form}{(list.Published is { } day ? $" of {day:O}" : "")}, addresses: {list.Addresses.Count}, SHA-256 {list.Hash}";
+        $"{path}: {list.Form}{(list.Published is { } day ? $" of {day:O}" : "")}, addresses: {CountOf(list)}, SHA-256 {list.Hash}";
+
+    private static string CountOf(SanctionsList list) =>
+        list is { OfOtherChains.Count: 0, Damaged.Count: 0 }
+            ? $"{list.Addresses.Count}"
+            : $"{list.Addresses.Count} ({list.OfOtherChains.Count} of other chains, {list.Damaged.Count} damaged)";
+
+    private static JsonArray ArrayOf(IEnumerable<string> addresses) => new([.. addresses.Select(address => JsonValue.Create(address))]);
 
     private void Warn(string path, SanctionsList list)
     {

@@ -8,6 +8,9 @@ namespace VaultGrid.Client;
 /// </summary>
 internal sealed partial class ListContent(string form)
 {
+    /// <summary>What OFAC calls an address, before the currency.</summary>
+    public const string Label = "Digital Currency Address";
+
     // The shortest address of Bitcoin.
     private const int MinWordLength = 26;
 
@@ -22,6 +25,9 @@ internal sealed partial class ListContent(string form)
     /// <summary>Words that look like an address, and are none.</summary>
     public List<string> Damaged { get; } = [];
 
+    /// <summary>What the list itself gives as addresses, of whatever chain.</summary>
+    public HashSet<string> Declared { get; } = [];
+
     /// <summary>The listed people and companies, in OFAC's forms.</summary>
     public int Entries { get; set; }
 
@@ -30,9 +36,18 @@ internal sealed partial class ListContent(string form)
     /// <summary>True where the file's own end shows that nothing was cut off.</summary>
     public bool HasEnd { get; set; }
 
+    /// <summary>Notes a field that holds an address, perhaps behind a prefix such as <c>bitcoincash:</c>.</summary>
+    public void Declare(string field)
+    {
+        if (Word().Matches(Invisible().Replace(field, "")).MaxBy(word => word.Length) is { } longest)
+            Declared.Add(longest.Value);
+    }
+
     public void Scan(string text)
     {
         text = Invisible().Replace(text, "");
+        foreach (Match labelled in Labelled().Matches(text))
+            Declare(labelled.Groups["address"].Value);
         foreach (var match in Word().EnumerateMatches(text))
         {
             var word = text.Substring(match.Index, match.Length);
@@ -49,6 +64,9 @@ internal sealed partial class ListContent(string form)
 
     [GeneratedRegex(@"\p{Cf}")]
     private static partial Regex Invisible();
+
+    [GeneratedRegex(Label + @" - \w+,? +(?<address>[^\s;]+)", RegexOptions.ExplicitCapture)]
+    private static partial Regex Labelled();
 
     [GeneratedRegex("[0-9A-Za-z]{10,}")]
     private static partial Regex Word();

@@ -12,6 +12,7 @@ internal sealed class ListPeak(string path, ListScreeningOptions options)
     );
 
     private string? _admitted;
+    private Size? _remembered;
 
     private string Acceptance => $"{path}.accepted";
 
@@ -20,8 +21,10 @@ internal sealed class ListPeak(string path, ListScreeningOptions options)
     {
         if (list.Hash == _admitted)
             return null;
-        var size = new Size(list.Addresses.Count, list.Content.Entries, list.Content.HasEnd);
-        var peak = IsAccepted(list) || !File.Exists(_file) ? size : Size.Parse(File.ReadAllText(_file));
+
+        // Only what decodes: a list whose addresses were garbled has shrunk.
+        var size = new Size(list.Content.Addresses.Count, list.Content.Entries, list.Content.HasEnd);
+        var peak = IsAccepted(list) ? size : _remembered ?? Stored(otherwise: size);
         var wayOut = $"if the list is right, accept it with: echo {list.Hash} > {Acceptance}";
         if (peak is null)
             return $"its earlier size in {_file} can't be read; {wayOut}";
@@ -33,9 +36,12 @@ internal sealed class ListPeak(string path, ListScreeningOptions options)
             DurableFile.Write(_file, size.AtLeast(peak).ToString());
         }
 
+        _remembered = size.AtLeast(peak);
         _admitted = list.Hash;
         return null;
     }
+
+    private Size? Stored(Size otherwise) => File.Exists(_file) ? Size.Parse(File.ReadAllText(_file)) : otherwise;
 
     private bool IsAccepted(SanctionsList list) =>
         File.Exists(Acceptance) && File.ReadAllText(Acceptance).Contains(list.Hash, StringComparison.OrdinalIgnoreCase);

@@ -22,8 +22,8 @@ public sealed class ListScreening(IEnumerable<string> paths, ListScreeningOption
             }
         }
 
-        return new ListsInForce(lists) is { Count: > 0 } inForce
-            ? inForce
+        return lists.Exists(list => list.Content.Addresses.Count > 0)
+            ? new ListsInForce(lists)
             : new Refusal(RefusalCode.InputMalformed, "nothing is cleared on lists without any address; add OFAC's SDN list");
     }
 }

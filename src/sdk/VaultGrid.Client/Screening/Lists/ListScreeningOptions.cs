@@ -11,7 +11,7 @@ public sealed record ListScreeningOptions
     /// <value><c>~/.local/state/vaultgrid/screener</c>.</value>
     public string StateDirectory { get; init; } = StateHome.Of("screener");
 
-    /// <summary>True to write nothing there.</summary>
+    /// <summary>True to write nothing there. New sizes are then kept in memory.</summary>
     public bool IsDryRun { get; init; }
 
     /// <summary>The clock.</summary>

@@ -18,6 +18,8 @@ internal static partial class PlainList
         foreach (var (index, line) in lines.Index())
         {
             content.Scan(isJson ? JsonEscape().Replace(line, " ") : line);
+            if (OnlyLongWords().IsMatch(line))
+                Array.ForEach(line.Split(','), content.Declare);
             if (FaultOf(line, content) is { } fault)
                 throw new InvalidDataException($"line {index + 1} {fault}");
         }
@@ -73,7 +75,11 @@ internal static partial class PlainList
     [GeneratedRegex(@"\\(?:[nrt]|u[0-9a-fA-F]{4})")]
     private static partial Regex JsonEscape();
 
-    [GeneratedRegex(@"Digital Currency Address - \w+ \w{20}")]
+    // Beside other columns, a word that doesn't decode may as well be a transaction's hash.
+    [GeneratedRegex(@"^\W*(?>[0-9A-Za-z]{26,}\W*)+$")]
+    private static partial Regex OnlyLongWords();
+
+    [GeneratedRegex(ListContent.Label + @" - \w+ \w{20}")]
     private static partial Regex OfacRemark();
 
     // The start of an address alone in its line, one that is shortened by dots, or the number that a spreadsheet makes of one.

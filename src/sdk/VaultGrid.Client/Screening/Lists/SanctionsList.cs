@@ -14,6 +14,9 @@ public sealed class SanctionsList
     {
         Content = content;
         Hash = hash;
+        Damaged = [.. content.Damaged.Distinct()];
+        OfOtherChains = [.. content.Declared.Except(content.Addresses.Keys).Except(Damaged)];
+        Addresses = [.. content.Addresses.Keys, .. OfOtherChains, .. Damaged];
         _bytes = [.. content.Addresses.Values.Select(address => address.Hex)];
     }
 
@@ -26,15 +29,21 @@ public sealed class SanctionsList
     /// <summary>The day that it states; only XML does.</summary>
     public DateOnly? Published => Content.Published;
 
-    /// <summary>Its addresses, as it spells them.</summary>
-    public IReadOnlyCollection<string> Addresses => Content.Addresses.Keys;
+    /// <summary>All its addresses, as it spells them.</summary>
+    public IReadOnlyCollection<string> Addresses { get; }
+
+    /// <summary>Those of them in a form that no family has, such as Monero's. They are compared as text.</summary>
+    public IReadOnlyCollection<string> OfOtherChains { get; }
+
+    /// <summary>Those of them that have a family's shape, and don't decode.</summary>
+    public IReadOnlyCollection<string> Damaged { get; }
 
     /// <summary>What is doubtful in a file of OFAC. Its user may have no way to mend that, so the list counts.</summary>
     public IEnumerable<string> Warnings
     {
         get
         {
-            foreach (var word in Content.Damaged.Distinct())
+            foreach (var word in Damaged)
                 yield return $"{word} is no whole address; put the right one on a list of your own";
             if (Content is { Entries: > 0, HasEnd: false })
                 yield return "OFAC's end mark is missing, so rows may be too; use the file as it is published, or the XML";

@@ -43,18 +43,22 @@ internal static class XmlList
     {
         var content = new ListContent(schema.Name) { HasEnd = true };
         var header = new Dictionary<string, string>();
+        var addresses = new XmlAddressFields();
         var element = "";
         while (Advance(reader))
         {
             if (reader.NodeType == XmlNodeType.Element)
             {
                 element = reader.LocalName;
+                addresses.OnElement(reader);
                 if (element == schema.Entry)
                     content.Entries++;
             }
             else if (reader.NodeType is XmlNodeType.Text or XmlNodeType.CDATA)
             {
                 content.Scan(reader.Value);
+                if (addresses.OnText(element, reader.Value))
+                    content.Declare(reader.Value);
                 if (content.Entries == 0 && reader.Depth == 3)
                     header.TryAdd(element, reader.Value.Trim());
             }
