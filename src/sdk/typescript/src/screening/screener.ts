@@ -1,14 +1,13 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ScreeningStatus } from '../api.js';
-import { fromHex, sha256, tagged, toHex } from '../encoding/bytes.js';
-import { u64, u8 } from '../encoding/wire.js';
+import { fromHex } from '../encoding/bytes.js';
 import { failClosed, unverified } from '../errors.js';
 import { type Rest, route } from '../rest.js';
-import { signStatement } from '../tls/certificates.js';
 import { type Identity, nameOf } from '../tls/identity.js';
 import { readSheet, type Sheet } from './sheet.js';
 import { SweepBook } from './sweep-book.js';
 import { admitSweep, sweepMarkOf } from './sweeps.js';
+import { signVerdict } from './verdict.js';
 import { WaitingCases } from './waiting.js';
 
 const [atOnce, poll, pause, reasonLimit] = [32, 200, 5000, 200];
@@ -123,16 +122,7 @@ export class Screener {
                 .concat({ hash: sheet.hash, does: doesOf(sheet, status), answer, at: Date.now() });
 
         const reason = plain(answer.reason ?? '') || (clears ? '' : 'no reason was given');
-        const seconds = Math.floor(Date.now() / 1000);
-        const statement = tagged('verdict', fromHex(sheet.hash), u8(clears ? 1 : 0), u64(seconds), sha256(Buffer.from(reason)));
-        await this.rest.post(`${this.path}/verdicts`, {
-            sheet: sheet.hash,
-            clears,
-            time: new Date(seconds * 1000).toISOString(),
-            reason,
-            certificate: toHex(this.identity.certificate.raw),
-            signature: toHex(signStatement(this.identity.key, statement)),
-        });
+        await this.rest.post(`${this.path}/verdicts`, signVerdict(this.identity, sheet.hash, { clears, reason }));
         return true;
     }
 }
