@@ -106,12 +106,15 @@ step('two approvers release a deposit that the screener has refused', async () =
   await refuseDeposit();
   for (const person of [ada, ben]) {
     assert.equal((await rest(`${ACCOUNT}/deposits`)).items[0].state, 'held');
-    await visit(person, person === ada ? '' : `keys/${account.key}`);
+    await visit(person, person === ada ? '' : `cases/${account.key}/refused`);
     if (person === ada) {
       await follow('A deposit of 3 ETH is held');
       await inspect('approver-key');
+    } else {
+      await click('Open');
     }
     await click('Release');
+    await dialog.getByText('Release this deposit?').waitFor();
     await dialog.getByText(SENDER).waitFor();
     await dialog.getByLabel('Reason').fill('case 17: a namesake');
     if (person === ada) await inspectLayout('approver-release');

@@ -24,6 +24,7 @@ internal sealed class DepositRoutes
         var query = new ScreeningQuery
         {
             State = asked["state"],
+            Case = asked["case"],
             After = asked["after"],
             Limit = PageQuery.LimitMax,
         };

@@ -1,5 +1,5 @@
 // Deposits that screening holds, as the sheets say that a release signs (DepositRoutes.cs).
-import { all, post } from '../api.js';
+import { all, get, post, Problem } from '../api.js';
 import { hearsay, legend } from '../requests/hearsay.js';
 import { button, closeDialog, form, openDialog } from '../ui/controls.js';
 import { h } from '../ui/dom.js';
@@ -14,9 +14,11 @@ const releasers = screening => screening.verdicts.filter(verdict => verdict.clea
 
 export const awaits = (screening, caller) => !releasers(screening).includes(who(caller));
 
+const MEASURES = { block: 'Blocked: ', freeze: 'Frozen: ' };
+
 export function whyHeld(screening) {
   const refusal = screening.verdicts.findLast(verdict => !verdict.clears);
-  return refusal ? [refusal.measure === 'freeze' ? 'Frozen: ' : 'Refused: ', quoted(refusal.reason)] : 'Waits for its screener';
+  return refusal ? [MEASURES[refusal.measure] ?? 'Refused: ', quoted(refusal.reason)] : 'Waits for its screener';
 }
 
 function confirmRelease(key, deposit, refresh) {
@@ -39,6 +41,14 @@ function confirmRelease(key, deposit, refresh) {
     legend('You sign the other facts. They were not compared with the chain.'),
     form('Sign release', send, reasonField()),
   );
+}
+
+/** From the queue of cases, which also has the blocked deposits: those are too many for a key's page. */
+export async function releaseCase(key, id, refresh) {
+  const { items } = await get(`${keyPath(key)}/deposits`, { case: id });
+  const deposit = items.find(({ hash }) => hash === id);
+  if (!deposit) throw new Problem('state.conflict', 'The case has changed: read it again.');
+  confirmRelease(key, deposit, refresh);
 }
 
 export function depositCard(key, deposits, caller, refresh) {

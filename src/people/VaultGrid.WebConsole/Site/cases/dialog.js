@@ -1,15 +1,17 @@
 // One case with its history, and a reviewer's decision on it (CaseRoutes.cs).
 import { post } from '../api.js';
-import { reasonField } from '../approver/forms.js';
+import { releaseCase } from '../approver/deposits.js';
+import { keyPath, reasonField } from '../approver/forms.js';
 import { isReviewer } from '../host.js';
 import { hearsay, legend } from '../requests/hearsay.js';
-import { button, closeDialog, form, openDialog } from '../ui/controls.js';
+import { action, button, closeDialog, form, openDialog } from '../ui/controls.js';
 import { announce, h } from '../ui/dom.js';
 import { aside, badge, facts, row, warning } from '../ui/layout.js';
 import { capital, quoted, said, sentence } from '../ui/text.js';
 import { relative, time } from '../ui/time.js';
 import { verdictWords } from '../wallet/screenings.js';
 
+const HELD = ['waiting', 'refused', 'blocked', 'frozen'];
 const OF_DEPOSIT = {
   clear: 'It counts as the customer’s, and can be swept.',
   refuse: 'It stays held. Only the key’s quorum can release or return it.',
@@ -43,9 +45,9 @@ const details = one => [
   legend('A decision signs the other facts. They were not compared with the chain.'),
 ];
 
-function confirm(path, one, choice, refresh) {
+function confirm(key, one, choice, refresh) {
   async function send({ reason }) {
-    const { state } = await post(`${path}/${choice}`, { hash: one.id, freeze: one.freeze, reason });
+    const { state } = await post(`${keyPath(key)}/cases/${choice}`, { hash: one.id, freeze: one.freeze, reason });
     closeDialog();
     announce(`The ${nounOf(one)} is ${state}.`);
     await refresh();
@@ -54,7 +56,9 @@ function confirm(path, one, choice, refresh) {
   openDialog(`${capital(choice)} this ${nounOf(one)}?`, details(one), form(`Sign and ${choice}`, send, reasonField(), consequence));
 }
 
-export function openCase(path, one, refresh) {
-  const offer = choice => button(capital(choice), () => confirm(path, one, choice, refresh));
-  openDialog(capital(nounOf(one)), details(one), isReviewer && row(one.choices.map(offer)));
+export function openCase(key, one, refresh) {
+  const offer = choice => button(capital(choice), () => confirm(key, one, choice, refresh));
+  const isHeld = one.deposit && HELD.includes(one.state);
+  const release = isHeld && action('Release', () => releaseCase(key, one.id, refresh), '');
+  openDialog(capital(nounOf(one)), details(one), isReviewer ? row(one.choices.map(offer)) : release);
 }
