@@ -42,6 +42,9 @@ internal static class ScreeningDecisions
     /// <summary>A payment's screening with one more verdict.</summary>
     public static Screening With(this Screening screening, GivenVerdict verdict)
     {
+        // A person takes hours, and by then the clearance of one of several screeners is too old to be brought along.
+        if (verdict.IsReview && !screening.Verdicts.IsEmpty)
+            screening = screening.After(screening) with { Verdicts = [] };
         var verdicts = screening.Verdicts.Add(verdict);
         var isWhole = verdict.IsReview || screening.Screeners.All(name => verdicts.Any(one => one.By == $"client/{name}"));
         return screening with

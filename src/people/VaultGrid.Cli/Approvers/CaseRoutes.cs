@@ -98,7 +98,7 @@ internal sealed class CaseRoutes
         var read = await queue.FindAsync(shown.ToString());
 
         // A dialog that stood open must not lift a freeze that came meanwhile.
-        if (read.Status.Id != shown || read.Status.Freeze != call.OptionalHash("freeze"))
+        if (read.Status.Id != shown || (decision != ReviewDecision.Freeze && read.Status.Freeze != call.OptionalHash("freeze")))
             throw CommandEndedException.Refused(
                 new Refusal(RefusalCode.StateConflict, "nothing was signed, since the case has changed: read it again")
             );

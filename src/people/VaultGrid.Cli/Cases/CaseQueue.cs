@@ -31,7 +31,7 @@ internal sealed class CaseQueue(Invocation run, NamedKey key)
                 $"{person.Identity} with this key is no reviewer of '{key.Policy.KeyId}'",
                 "give a reviewer's --client-cert and --client-key; rules name reviewers by 'cases reviewed by NAME'"
             );
-        if (!Reviewer.ChoicesFor(read.Status).Contains(decision))
+        if (!Reviewer.CanDecide(read.Status, decision))
             throw new CommandEndedException(
                 ExitCode.Refused,
                 RefusalCode.StateConflict.Name(),

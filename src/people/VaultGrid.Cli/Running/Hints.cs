@@ -154,7 +154,7 @@ internal static class Hints
             RefusalCode.KeyFrozen =>
                 "'vaultgrid key show' says who froze it and why; 'vaultgrid key unfreeze' writes the request to lift it",
             RefusalCode.ScreeningWaits =>
-                "check that the screener runs ('vaultgrid wallet screening list' shows what waits), then ask again",
+                "check that the screener runs ('vaultgrid case list' shows what waits), then ask again",
             RefusalCode.ScreeningHeld => "'vaultgrid wallet deposits' shows what is held; docs/screening.md has the ways out",
             RefusalCode.ScreeningRefused => "settle it with whoever runs the screener; a new request is screened anew",
             RefusalCode.StateStale => "bring the cluster up to date with 'vaultgrid cluster sync', then try again",

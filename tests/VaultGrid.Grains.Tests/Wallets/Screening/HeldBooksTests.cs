@@ -19,6 +19,7 @@ public sealed class HeldBooksTests
         Issued = "0xissued";
 
     private static readonly AssetUnit Coin = new("ETH", 18, null);
+    private static readonly ChainWatchState FirstWatch = new() { Chain = Chain, Tip = new(1, "0x1"), Final = 1 };
     private static readonly GridStateSerializer Serializer = new(GrainAssemblies.All);
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
@@ -54,6 +55,19 @@ public sealed class HeldBooksTests
         }
 
         directory.Delete(recursive: true);
+    }
+
+    [Fact]
+    public void Deposit_that_is_screened_anew_is_not_unfrozen_twice()
+    {
+        var freeze = new GivenVerdict("client/carol", Clears: false, DateTimeOffset.UnixEpoch, "alert", default, default) { Measure = DepositMeasure.Freeze };
+        var anew = Deposit(1, Issued, 1000, ScreeningState.Cleared) with { Freeze = new(Revision: 2, SweptTo: null, IsSwept: false) };
+        var change = new WatchChange(FirstWatch, default);
+
+        change.Screen(anew with { Screening = anew.Screening! with { Verdicts = [freeze] } });
+        change.Screen(anew);
+
+        Assert.Equal("deposit.unfrozen", Assert.Single(change.Events).Type);
     }
 
     private static async Task AssertBooksAsync(CountedTables tables)
@@ -139,13 +153,7 @@ public sealed class HeldBooksTests
 
     private static async Task CommitAsync(DepositStore store, params Movement[] deposits)
     {
-        var first = new ChainWatchState
-        {
-            Chain = Chain,
-            Tip = new(1, "0x1"),
-            Final = 1,
-        };
-        var change = new WatchChange(await store.FindWatchAsync(Chain, Cancellation) ?? first, default);
+        var change = new WatchChange(await store.FindWatchAsync(Chain, Cancellation) ?? FirstWatch, default);
         foreach (var deposit in deposits)
             change.Amend(deposit);
         Assert.True(await store.CommitAsync(change));

@@ -49,6 +49,7 @@ public sealed partial class ScreeningTests
         Assert.Equal(RefusalCode.ApprovalStranger, byScreener.Refusal?.Code);
 
         var frozen = await DecideAsync(carol, cleared, Freeze);
+        Assert.Equal(frozen.Freeze, (await DecideAsync(carol, frozen, Freeze, "repeated")).Freeze);
         Assert.Equal(RefusalCode.StateConflict, (await account.AddAsync(cleared.Verdicts[0])).Refusal?.Code);
         Assert.Equal(
             RefusalCode.ApprovalInvalid,

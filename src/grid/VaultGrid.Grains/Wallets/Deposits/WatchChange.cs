@@ -77,7 +77,7 @@ public sealed class WatchChange(ChainWatchState before, DateTimeOffset now)
         // One that was held only after it had been credited must not be credited again.
         if (!isCleared || deposit.IsUncredited is true)
             Announce(screened);
-        return isCleared && deposit.Freeze is not null ? Announce(Amend(screened), "deposit.unfrozen") : screened;
+        return isCleared && deposit.Screening.LastFreeze() is not null ? Announce(Amend(screened), "deposit.unfrozen") : screened;
     }
 
     /// <summary>Stores a deposit's case as it is now.</summary>

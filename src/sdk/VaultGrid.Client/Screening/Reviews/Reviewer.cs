@@ -23,6 +23,18 @@ public sealed class Reviewer(IVaultGrid grid, TlsIdentity identity, ClusterId cl
             _ => [],
         };
 
+    /// <summary>
+    /// True for one of <see cref="ChoicesFor"/>, and for repeating a freeze or its end. That adds no verdict, but makes sure that the
+    /// account's ledger has the first.
+    /// </summary>
+    public static bool CanDecide(ScreeningStatus status, ReviewDecision decision) =>
+        (status, decision) switch
+        {
+            ({ State: ScreeningStates.Frozen }, ReviewDecision.Freeze) => true,
+            ({ State: ScreeningStates.Cleared, Freeze: not null }, ReviewDecision.Clear) => true,
+            _ => ChoicesFor(status).Contains(decision),
+        };
+
     /// <summary>A case in any state, by its id, a deposit's id, or <c>ACCOUNT/PAYMENT</c>.</summary>
     public async Task<Outcome<ScreeningStatus>> FindAsync(string name, CancellationToken cancellationToken)
     {
@@ -64,7 +76,7 @@ public sealed class Reviewer(IVaultGrid grid, TlsIdentity identity, ClusterId cl
     {
         if (!SheetOf(status).Is(out var sheet, out var refusal))
             return refusal;
-        if (!ChoicesFor(status).Contains(decision))
+        if (!CanDecide(status, decision))
             return Conflict(status);
         var decided = await SignAsync(status, decision, reason, cancellationToken).ConfigureAwait(false);
         if (decided.Refusal is not null || decision != ReviewDecision.Clear || sheet.Kind != SheetKind.Inquiry)
