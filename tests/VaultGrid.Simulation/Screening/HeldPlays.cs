@@ -132,8 +132,8 @@ internal sealed class HeldPlays(Scene scene)
 
         var payer = await OwnCallPayer.OpenAsync(Desk.Grid, Desk.Backend, Vault, Desk.Verifier, default).OrSetback();
         DemandHeld((await payer.PayAsync(OrderOf("called", "2"), default)).Refusal, "the wallet's own call");
-        await Wallet.SendAsync(Vault, OrderOf("approved", "2"), default).OrSetback();
-        await DemandWaitsAsync("approved");
+        await Wallet.SendAsync(Vault, OrderOf("approved", "2") with { GivesWay = true }, default).OrSetback();
+        Demand((await DemandWaitsAsync("approved")).Nonce is null, "a held payment has taken a nonce, behind which others wait");
         var payout = new Payout
         {
             Id = "batched",
@@ -156,7 +156,7 @@ internal sealed class HeldPlays(Scene scene)
         DemandSigned(await signer.CallAsync(signer.Transfer(raced[0] is null ? 2u : 1u, 0)), "what still fits");
     }
 
-    private async Task DemandWaitsAsync(string id)
+    private async Task<PaymentStatus> DemandWaitsAsync(string id)
     {
         var payment = await ApproveAsync(id);
         Demand(
@@ -164,6 +164,7 @@ internal sealed class HeldPlays(Scene scene)
             $"{id}: {payment.State} {payment.Detail}"
         );
         await Wallet.CancelAsync(Vault, id, new(), default).OrSetback();
+        return payment;
     }
 
     private async Task ReturnAsync()

@@ -79,6 +79,9 @@ internal sealed class PlainSigner(Scene scene, WalletAccountStatus account)
     public async Task<Refusal?> RequestAsync(SigningSubject subject, byte[] document, string purpose = "a signature", int approvals = 2)
     {
         var request = await scene.Key.WriteSigningAsync(scene.Estate.Home, subject) with { Path = Path, Purpose = purpose };
+        var isWarned = RequestBrief.Of(request, document, new(), []).Warnings.Contains(ScreeningWaiver.Warning);
+        if (isWarned != ScreeningWaiver.IsIn(request))
+            scene.World.Break(Promise.HeldFundsStay, $"approvers are misled about what '{purpose}' waives");
         var approved = scene.Estate.Admins.Approve(request, document);
         if (await ExecuteAsync() is var first and not { Code: RefusalCode.ScreeningWaits })
             return first;

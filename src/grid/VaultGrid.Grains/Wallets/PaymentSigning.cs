@@ -211,7 +211,7 @@ internal sealed partial class PaymentSigning(
         report is { Refusal: { } refused } && !refused.ToRefusal().Code.IsRetriable() && now.IsWithin(PauseAfter(refused), report.Changed);
 
     private static TimeSpan PauseAfter(Refused refused) =>
-        refused.ToRefusal().Code is RefusalCode.KeyFrozen or RefusalCode.ScreeningHeld || Spending.WaitsForWatcher(refused.Detail)
+        refused.ToRefusal().Code is RefusalCode.KeyFrozen or RefusalCode.ScreeningHeld || Spending.IsNotYet(refused.Detail)
             ? FrozenPause
             : RefusedPause;
 
@@ -287,6 +287,8 @@ internal sealed partial class PaymentSigning(
         var approvers = requests.ApproversOf(approvals);
         var counted = ApprovalCheck.WhoCounts(approvers, policy);
         var (lack, delay) = LackOf(policy, payment, version, counted);
+        if (lack is null && payment.GivesWay && policy.Rules?.DepositScreener is not null)
+            return ((await requests.CheckFundsAsync(version.RequestId!.Value, approvals, cancellationToken))?.Detail, delay);
         return (lack is not null && counted.Length < approvers.Length ? $"{lack}; {policy.Passkeys!.Condition}" : lack, delay);
     }
 

@@ -7,6 +7,7 @@ namespace VaultGrid.Grains.Wallets;
 /// <summary>What payments ask of their signing requests.</summary>
 internal sealed class WalletRequests(
     FreezeView freezes,
+    DepositGate gate,
     IGrainFactory grains,
     RequestDesk desk,
     RequestReader reader,
@@ -45,4 +46,7 @@ internal sealed class WalletRequests(
 
     /// <summary>Refuses while a request's whole key is frozen.</summary>
     public ValueTask<Refusal?> CheckFrozenAsync(SignRequest request) => freezes.CheckAsync(request.Key, default, []);
+
+    public async Task<Refusal?> CheckFundsAsync(RequestId id, ImmutableArray<GivenApproval> approvals, CancellationToken cancellationToken) =>
+        (await FindAsync(id, cancellationToken)).Report is { } filed ? await gate.TryAsync(filed, approvals, cancellationToken) : null;
 }

@@ -57,6 +57,8 @@ public sealed record RequestBrief(
 
         List<string> warnings = [.. lines.Where(line => line.IsWarning).Select(line => line.Value)];
         warnings.AddRange(SiteSummary.Dominant(request, document, context));
+        if (ScreeningWaiver.IsIn(request))
+            warnings.Insert(0, ScreeningWaiver.Warning);
         var rest = lines.Where(line => !line.IsWarning).ToList();
 
         List<SummaryLine> facts = [];

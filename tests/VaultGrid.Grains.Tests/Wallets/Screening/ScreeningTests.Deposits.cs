@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using VaultGrid.Crypto.Bitcoin;
+using VaultGrid.Crypto.Ethereum;
 
 namespace VaultGrid.Grains.Tests.Wallets;
 
@@ -164,6 +165,28 @@ public sealed partial class ScreeningTests
         var second = await Site.OpenAsync(account.Status.KeyId!.Value, "second", VaultGrid.LocalGrid.LocalVaultGrid.ChainName, path);
         var gold = (await Site.Wallet.GetBalancesAsync(second.Name, Cancellation)).Value.Items.Single(one => one.Asset == "GOLD");
         Assert.Equal(("20", "0"), (gold.Amount, gold.Available));
+
+        // Without a fee, so that only the token can lack.
+        var transfer = new Eip1559Transaction
+        {
+            ChainId = Site.Chain.ChainId,
+            Nonce = 0,
+            GasLimit = 60_000,
+            To = Site.Gold.Contract,
+            Data = data,
+            MaxFeePerGas = 0,
+            MaxPriorityFeePerGas = 0,
+        };
+        foreach (var from in new[] { account.Status.Path, path })
+        {
+            var refusal = await Wait.ForAsync("the gate's answer", async () =>
+            {
+                var plain = CallToSign(account, from, transfer.EncodeUnsigned());
+                var answer = await Site.Grid.Client.ExecuteApprovedAsync(plain, [], Cancellation);
+                return answer.Refusal?.Code == RefusalCode.ScreeningWaits ? null : answer.Refusal;
+            });
+            Assert.Contains("more than is cleared", refusal.Detail, StringComparison.Ordinal);
+        }
     }
 
     [Theory, InlineData(false), InlineData(true)]

@@ -103,7 +103,12 @@ public sealed partial class ScreeningTests(ScreeningSite screening) : IClassFixt
             Value = 1,
             MaxFeePerGas = 100,
             MaxPriorityFeePerGas = 1,
-        }.EncodeUnsigned();
+        };
+        return CallToSign(account, path, transaction.EncodeUnsigned(), payeePath);
+    }
+
+    private RequestSubmission CallToSign(ScreenedAccount account, string path, byte[] transaction, DerivationPath? payeePath = null)
+    {
         var subject = new SigningSubject.Document(SigningAlgorithm.EthereumTransaction, Hash256.Sha256(transaction));
         var asked = new SubjectParameters(subject with { PayeePath = payeePath }, DerivationPath.Parse(path).Value);
         return OwnCall.ToSign(

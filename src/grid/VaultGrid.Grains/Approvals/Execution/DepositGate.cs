@@ -7,14 +7,14 @@ namespace VaultGrid.Grains.Approvals;
 internal sealed class DepositGate(IGrainFactory grains, PolicyView policies, ApprovalScreen screen, IScreenedFunds funds)
 {
     public async Task<Attempt> PassAsync(
-        StoredRequest stored,
+        RequestDocument document,
         RequestReport report,
         ImmutableArray<GivenApproval> approvals,
         Func<Task<Attempt>> sign,
         CancellationToken cancellationToken
     )
     {
-        var request = (SignRequest)stored.Request;
+        var request = (SignRequest)document.Request;
         if (!(await policies.OfSignerAsync(grains, request, cancellationToken)).Is(out var policy, out _))
         {
             // The executor says best what is wrong with the key. Should it sign, the signature waits here for the policy.
@@ -29,7 +29,7 @@ internal sealed class DepositGate(IGrainFactory grains, PolicyView policies, App
         if (policy.Rules is not { DepositScreener: not null } rules)
             return await sign();
 
-        var isWaived = await IsWaivedAsync(stored.Document, policy, approvals, cancellationToken);
+        var isWaived = await IsWaivedAsync(document, policy, approvals, cancellationToken);
         if (request.Subject is SigningSubject.Batch)
             return isWaived ? await sign() : new Attempt(Spending.Unjudged("nobody can tell what digests spend"), []);
         if (!SigningReader.Read(request.Subject, request.Path, report.Document.Span, rules.Book).Is(out var reading, out var refusal))
@@ -37,6 +37,15 @@ internal sealed class DepositGate(IGrainFactory grains, PolicyView policies, App
 
         var spent = await funds.SpendAsync(new Spending(request, report, policy, reading, isWaived), sign, cancellationToken);
         return spent.Is(out var attempt, out refusal) ? attempt : new Attempt(refusal, []);
+    }
+
+    /// <summary>Why a filed request would not pass now. Nothing is signed, and nothing stays reserved.</summary>
+    public async Task<Refusal?> TryAsync(RequestReport report, ImmutableArray<GivenApproval> approvals, CancellationToken cancellationToken)
+    {
+        var passed = new Refusal(RefusalCode.GridUnavailable, "it was only tried");
+        var document = RequestDocument.Parse(report.Request.Span).Value;
+        var tried = await PassAsync(document, report, approvals, () => Task.FromResult(new Attempt(passed, [])), cancellationToken);
+        return tried.Outcome.Refusal == passed ? null : tried.Outcome.Refusal;
     }
 
     /// <summary>Starts the watchers of a key whose new policy has deposits screened.</summary>
@@ -53,7 +62,7 @@ internal sealed class DepositGate(IGrainFactory grains, PolicyView policies, App
         CancellationToken cancellationToken
     )
     {
-        if (document.Request.Policy == default || !document.Request.Purpose.StartsWith(Spending.Waiver, StringComparison.Ordinal))
+        if (document.Request.Policy == default || !ScreeningWaiver.IsIn(document.Request))
             return false;
         var gathered = new Gathered([], []);
         foreach (var approval in approvals)

@@ -18,13 +18,10 @@ internal interface IScreenedFunds
 /// <param name="Report">Its bytes and its document.</param>
 /// <param name="Policy">The key's newest policy.</param>
 /// <param name="Reading">What is signed.</param>
-/// <param name="IsWaived">True where the quorum has approved it with the <see cref="Waiver"/>.</param>
+/// <param name="IsWaived">True where the quorum has approved it with the <see cref="ScreeningWaiver"/>.</param>
 internal sealed record Spending(SignRequest Request, RequestReport Report, KeyPolicy Policy, SigningReading Reading, bool IsWaived)
 {
-    /// <summary>Begins the purpose of a request that may spend what nobody has judged. Approvers read and sign the purpose.</summary>
-    public const string Waiver = "unscreened:";
-
-    private const string Behind = "deposits are screened, and the watcher has read only to block";
+    private const string Behind = "deposits are screened, and";
 
     /// <summary>True for a replacement or a gap's filler, which enclaves keep within the fee that its request names.</summary>
     public bool IsCovered => ReplacementDocument.Is(Report.Request.Span);
@@ -33,15 +30,19 @@ internal sealed record Spending(SignRequest Request, RequestReport Report, KeyPo
     public static Refusal Unjudged(string why) =>
         new(
             RefusalCode.ScreeningHeld,
-            $"the key's deposits are screened, and {why}; its quorum can approve a request whose purpose begins with '{Waiver}'"
+            $"the key's deposits are screened, and {why}; "
+                + $"its quorum can approve a request whose purpose begins with '{ScreeningWaiver.Prefix}'"
         );
 
     /// <summary>Refuses what may fit once the watcher has caught up.</summary>
     public static Refusal Unread(ulong block) =>
-        new(RefusalCode.ScreeningWaits, $"{Behind} {block}: see 'vaultgrid wallet watch', and ask again");
+        NotYet($"the watcher has read only to block {block}: see 'vaultgrid wallet watch', and ask again");
+
+    /// <summary>Refuses what can't be told now.</summary>
+    public static Refusal NotYet(string why) => new(RefusalCode.ScreeningWaits, $"{Behind} {why}");
 
     /// <summary>True for the text of such a refusal.</summary>
-    public static bool WaitsForWatcher(string detail) => detail.StartsWith(Behind, StringComparison.Ordinal);
+    public static bool IsNotYet(string detail) => detail.StartsWith(Behind, StringComparison.Ordinal);
 
     /// <summary>Refuses as <see cref="Unjudged"/> does, unless the quorum has waived that.</summary>
     public Refusal? Doubt(string why) => IsWaived ? null : Unjudged(why);

@@ -20,7 +20,9 @@ internal sealed class RequestAttempts(
         CancellationToken cancellationToken
     )
     {
-        return stored.Request is SignRequest ? gate.PassAsync(stored, report, approvals, SignAsync, cancellationToken) : WithAsync([]);
+        return stored.Request is SignRequest
+            ? gate.PassAsync(stored.Document, report, approvals, SignAsync, cancellationToken)
+            : WithAsync([]);
 
         Task<Attempt> SignAsync() => screening.SignAsync(stored, report, WithAsync, cancellationToken);
 

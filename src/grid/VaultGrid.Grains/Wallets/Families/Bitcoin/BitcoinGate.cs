@@ -1,4 +1,5 @@
 using VaultGrid.Chain.Evm;
+using VaultGrid.Crypto.Ethereum;
 using VaultGrid.Grains.Approvals;
 
 namespace VaultGrid.Grains.Wallets;
@@ -13,6 +14,17 @@ internal sealed class BitcoinGate(ChainLink chain, GateBooks books) : IChainGate
             return null;
         var inputs = spending.Reading.Spends;
         var coins = await books.Deposits.FindCoinsAsync(chain.Id, inputs, cancellationToken);
+        var sent = await books.Deposits.FindSentAsync(chain.Id, inputs.Select(TransactionOf).Distinct(), cancellationToken);
+        var own = await books.OwnAsync(
+            spending,
+            [.. coins.Select(coin => coin.Account), .. sent.Select(one => one.Account)],
+            cancellationToken
+        );
+        if (await books.CatchUpAsync(own.Keys, cancellationToken) is { } behind)
+            return behind;
+
+        // Again, with the freezes that have just come back.
+        coins = await books.Deposits.FindCoinsAsync(chain.Id, inputs, cancellationToken);
         if (coins.Any(IsUncleared))
         {
             if (await CancelsFrozenAsync([.. coins.Where(IsUncleared)], spending, cancellationToken))
@@ -21,22 +33,22 @@ internal sealed class BitcoinGate(ChainLink chain, GateBooks books) : IChainGate
             return Passage.Unless(coins.Where(coin => IsUncleared(coin) && coin.Coin != returned?.Coin).Select(Held).FirstOrDefault());
         }
 
-        // The change of what the wallet has sent is clean before the watcher sees it.
-        var sent = await books.Deposits.FindSentAsync(chain.Id, inputs.Select(TransactionOf).Distinct(), cancellationToken);
-        var own = await books.OwnAsync(
-            spending,
-            [.. coins.Select(coin => coin.Account), .. sent.Select(one => one.Account)],
-            cancellationToken
-        );
         if (own.Count == 0)
             return null;
+
+        // The change of what the wallet has sent is clean before the watcher sees it.
         var change = sent.Where(one => own.ContainsKey(one.Account)).Select(one => one.Hash).ToHashSet();
-        var unknown = inputs
-            .Except(coins.Where(coin => own.ContainsKey(coin.Account)).Select(coin => coin.Coin!))
-            .FirstOrDefault(input => !change.Contains(TransactionOf(input)));
+        var unseen = inputs.Except(coins.Where(coin => own.ContainsKey(coin.Account)).Select(coin => coin.Coin!)).ToList();
+        var unknown = unseen.FirstOrDefault(input => !change.Contains(TransactionOf(input)));
         var refusal = unknown is null ? null : spending.Doubt($"no watcher has seen the coin {unknown} come: wait, or rescan its block");
         foreach (var account in own.Values)
-            refusal ??= await CheckMingledAsync(account, spending, cancellationToken);
+        {
+            var held = await books.Deposits.HeldAtAsync(chain.Id, account.Address, cancellationToken);
+            refusal ??= await CheckMingledAsync(account, held.Mingled, spending, cancellationToken);
+            if (unseen.Count > 0 && held.Sums.Any(sum => sum.Kind == HoldKind.Frozen))
+                refusal ??= await CheckChangeAsync(account, spending, cancellationToken);
+        }
+
         return Passage.Unless(refusal);
     }
 
@@ -59,10 +71,31 @@ internal sealed class BitcoinGate(ChainLink chain, GateBooks books) : IChainGate
         return underWay.Any(payment => Asks(payment, spending) && payment.Pending()!.Cancels);
     }
 
-    // A deposit that was frozen after its coin was spent is owed by all coins. Only the wallet's payments can be added up against that.
-    private async Task<Refusal?> CheckMingledAsync(WalletAccount account, Spending spending, CancellationToken cancellationToken)
+    // A coin that was frozen after it was sent counts as mingled only from its block on.
+    private async Task<Refusal?> CheckChangeAsync(WalletAccount account, Spending spending, CancellationToken cancellationToken)
     {
-        var frozen = (await books.Deposits.HeldAtAsync(chain.Id, account.Address, cancellationToken)).Mingled;
+        var underWay = await books.Accounts.ListUnderWayAsync(account.Name, cancellationToken);
+        if (underWay.Any(payment => Asks(payment, spending) && payment.Pending()!.Cancels))
+            return null;
+        var sent =
+            from version in underWay.SelectMany(payment => payment.Versions)
+            where version.Hash is not null
+            from input in UtxoAccount.PsbtOf(version).Transaction.Inputs
+            select input.Spends.ToString();
+        var coins = await books.Deposits.FindCoinsAsync(chain.Id, sent.Distinct(), cancellationToken);
+        return coins.FirstOrDefault(coin => coin is { Screening.State: ScreeningState.Frozen, SpentIn: null }) is { } frozen
+            ? Spending.NotYet($"this change may be of the frozen deposit {frozen.Id}: ask again once it is in a block")
+            : null;
+    }
+
+    // A deposit that was frozen after its coin was spent is owed by all coins. Only the wallet's payments can be added up against that.
+    private async Task<Refusal?> CheckMingledAsync(
+        WalletAccount account,
+        UInt256 frozen,
+        Spending spending,
+        CancellationToken cancellationToken
+    )
+    {
         if (frozen.IsZero)
             return null;
         var refusal = new Refusal(

@@ -268,7 +268,7 @@ internal sealed partial class UtxoAccount(
 
     private static ReceivedOutput OutputOf(DepositCoin coin) => new(coin.Transaction, coin.Output, coin.Index);
 
-    private static Psbt PsbtOf(PaymentVersion version) => Psbt.Parse(version.Transaction.Span).Value;
+    internal static Psbt PsbtOf(PaymentVersion version) => Psbt.Parse(version.Transaction.Span).Value;
 
     private static BitcoinTransaction SignedOf(PaymentVersion version) =>
         Signed.GetValue(version, static version => BitcoinTransaction.Parse(version.Raw.Span).Value);

@@ -3,7 +3,7 @@ using VaultGrid.Grains.Approvals;
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>What the gates of all families look up.</summary>
-internal sealed class GateBooks(IDepositStore deposits, IWalletStore accounts, IRequestPayments payments)
+internal sealed class GateBooks(IGrainFactory grains, IDepositStore deposits, IWalletStore accounts, IRequestPayments payments)
 {
     public IDepositStore Deposits => deposits;
 
@@ -27,6 +27,19 @@ internal sealed class GateBooks(IDepositStore deposits, IWalletStore accounts, I
         }
 
         return own;
+    }
+
+    /// <summary>Null once the accounts have read their ledgers. Until then, a restored database may lack a freeze.</summary>
+    public async Task<Refusal?> CatchUpAsync(IEnumerable<string> names, CancellationToken cancellationToken)
+    {
+        // An account may be waiting for this request. It answers all the same, after its keeper's patience at the latest.
+        foreach (var name in names)
+        {
+            if (await grains.HoldOfAsync(name, cancellationToken) is { } behind)
+                return Spending.NotYet($"the ledger may know of a freeze: {behind.Detail}");
+        }
+
+        return null;
     }
 
     /// <summary>The held deposit for whose return the wallet has written just this request.</summary>

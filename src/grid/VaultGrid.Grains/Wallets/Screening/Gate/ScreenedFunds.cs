@@ -17,14 +17,22 @@ internal sealed class ScreenedFunds(IGrainFactory grains, WalletChains chains, G
             return await sign();
 
         var address = grains.GetGrain<IOutflowGrain>($"{outflow.From.Chain}/{outflow.From.Address}");
-        if ((await address.ReserveAsync(outflow, cancellationToken)).Refusal is { } lack)
+        if ((await address.ReserveAsync(outflow, CancellationToken.None)).Refusal is { } lack)
             return lack.ToRefusal();
 
-        // Whatever enclaves did, a refused caller has no signature, and passes here again. A crash keeps the reservation.
-        var attempt = await sign();
-        if (attempt.Outcome.Refusal is not null)
-            await address.ReleaseAsync(outflow, CancellationToken.None);
-        return attempt;
+        // Whatever enclaves did, a caller who is refused or hangs up has no signature, and passes here again.
+        var isSigned = false;
+        try
+        {
+            var attempt = await sign();
+            isSigned = attempt.Outcome.Refusal is null;
+            return attempt;
+        }
+        finally
+        {
+            if (!isSigned)
+                await address.ReleaseAsync(outflow, CancellationToken.None);
+        }
     }
 
     private async Task<Outcome<Passage>> CheckAsync(Spending spending, CancellationToken cancellationToken)

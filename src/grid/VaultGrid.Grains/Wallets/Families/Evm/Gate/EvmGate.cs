@@ -1,3 +1,4 @@
+using VaultGrid.Chain.Evm;
 using VaultGrid.Crypto.Ethereum;
 using VaultGrid.Grains.Approvals;
 using VaultGrid.Model.Effects;
@@ -27,6 +28,8 @@ internal sealed class EvmGate(EvmLink chain, GateBooks books) : IChainGate
         var own = await books.OwnAsync(spending, watchers.Select(watcher => watcher.Account), cancellationToken);
         if (watchers.Find(watcher => own.ContainsKey(watcher.Account)) is not { } from)
             return isEmpty && spending.IsCovered ? Passage.Free : default(Outcome<Passage>?);
+        if (await books.CatchUpAsync(own.Keys, cancellationToken) is { } behind)
+            return behind;
 
         foreach (var effect in effects)
         {
@@ -37,7 +40,11 @@ internal sealed class EvmGate(EvmLink chain, GateBooks books) : IChainGate
 
         if (transaction is null)
             return Passage.Free;
-        var outflow = new Outflow(from, transaction.Nonce, TakesOf(effects, spending.Reading.Fee))
+
+        // No signed field bounds it, and no rule: with enough call data, it would burn what is held.
+        if (!(await chain.Client.DataFeeAsync(transaction, cancellationToken)).Is(out var dataFee, out refusal))
+            return Spending.NotYet($"the chain's fee for data is unknown: {refusal.Detail}");
+        var outflow = new Outflow(from, transaction.Nonce, TakesOf(effects, spending.Reading.Fee.Plus(dataFee)))
         {
             Returns = await books.ReturnedAsync(spending, cancellationToken),
             IsWaived = spending.IsWaived,
