@@ -16,6 +16,7 @@ public sealed record SweepMark(Hash256 Policy, bool StaysInKey)
     {
         ArgumentNullException.ThrowIfNull(reading);
         return rules is { ScreensSweeps: true }
+            && reading.Effects is not [{ Kind: EffectKind.Message }]
             && reading.Parts.Any(part => part.Path.Steps is [.., >= DepositPaths.FirstIndex and < DerivationPath.Hardened])
             && ChainFamilies.Find(reading.Chain) switch
             {

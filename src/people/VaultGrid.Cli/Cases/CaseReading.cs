@@ -11,7 +11,16 @@ internal sealed record CaseReading(ScreeningStatus Status, ScreeningSheet Sheet,
 {
     public string Kind => CaseExport.KindOf(Sheet);
 
-    public IReadOnlyList<string> Does => Sheet.Lines.IsEmpty ? ["nothing leaves but the fee"] : [.. Sheet.Lines.Select(Words)];
+    public IReadOnlyList<string> Does
+    {
+        get
+        {
+            var lines = Sheet.Lines.Select(Words).DefaultIfEmpty("nothing leaves but the fee");
+            return Status.State == ScreeningStates.Waiting && SweepMark.Of(Sheet) is not null
+                ? [.. lines, "no screener has confirmed that only cleared deposits move"]
+                : [.. lines];
+        }
+    }
 
     public string Parties => string.Join(", ", Sheet.HasUnknownParty ? Sheet.Parties.Append("somebody unknown") : Sheet.Parties);
 

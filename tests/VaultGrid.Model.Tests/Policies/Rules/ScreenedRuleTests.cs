@@ -1,5 +1,6 @@
 using System.Text;
 using VaultGrid.Crypto;
+using VaultGrid.Model.Effects;
 using VaultGrid.Model.Rules;
 using static VaultGrid.Model.Tests.Policies.Rules.Treasury;
 
@@ -41,6 +42,17 @@ public sealed class ScreenedRuleTests
     [InlineData("forbid transfer screened by screen", "belong to permits")]
     public void Clause_that_is_not_valid_says_why(string rule, string why) =>
         Assert.Contains(why, PolicyRule.Understand(rule).Refusal?.Detail, StringComparison.Ordinal);
+
+    [Theory]
+    [InlineData("This address is ours.", false)]
+    [InlineData("32 bytes may be any Safe's hash.", true)]
+    public void Deposit_address_signs_a_plain_text_without_a_verdict(string message, bool isSweep)
+    {
+        var rules = Read(Frozen).Value.Rules!.WithScreenedSweeps(true);
+        var reading = PersonalMessageReading.Of(Encoding.UTF8.GetBytes(message), DerivationPath.Parse("m/0/2000000").Value);
+
+        Assert.Equal(isSweep, SweepMark.IsNeeded(rules, reading));
+    }
 
     [Fact]
     public void Bound_for_dust_is_exclusive_is_of_one_token_and_outlasts_other_changes()

@@ -104,9 +104,11 @@ internal sealed class RequestScreening(IGrainFactory grains, ScreeningDesk scree
         var sheet = CallDocument.Is(report.Request.Span)
             ? SweepMark.SheetOfCall(sign.Key, policy, reading)
             : ScreeningSheet.Of(sign.Key, spent is null ? reading : spent with { Effects = reading.Effects }, stored.Document);
-        var screeners = SweepMark.Of(sheet) is null
-            ? [.. rules.Rules.Select(rule => rule.Screener).OfType<string>().Distinct()]
-            : rules.Screeners;
+        var isSweep = SweepMark.Of(sheet) is not null;
+        var screeners = isSweep ? rules.Screeners : [.. rules.Rules.Select(rule => rule.Screener).OfType<string>().Distinct()];
+
+        // A sweeper asks at each pass. A sweep that it has given up would still be cleared, and count in the screener's book.
+        var outlastsCall = !isSweep && !rules.Reviewers.IsEmpty && CallDocument.Is(report.Request.Span);
         return new ScreeningCase
         {
             Screening = new Screening(sheet.Hash(), screeners, time.GetUtcNow()),
@@ -116,7 +118,7 @@ internal sealed class RequestScreening(IGrainFactory grains, ScreeningDesk scree
             Effects = [.. reading.Effects.Select(effect => effect.Text)],
             Purpose = sign.Purpose is "" ? PurposeOf(sheet) : sign.Purpose,
             Request = stored.Id,
-            Expires = !rules.Reviewers.IsEmpty && CallDocument.Is(report.Request.Span) ? sign.Expires + ReviewTime : sign.Expires,
+            Expires = outlastsCall ? sign.Expires + ReviewTime : sign.Expires,
         };
     }
 }
