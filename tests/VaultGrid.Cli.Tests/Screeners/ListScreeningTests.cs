@@ -73,7 +73,12 @@ public sealed class ListScreeningTests : IDisposable
     [Fact]
     public void A_shrinking_is_noticed_where_nothing_may_be_written()
     {
-        var options = new ListScreeningOptions { StateDirectory = _folder, IsDryRun = true, Time = _time };
+        var options = new ListScreeningOptions
+        {
+            StateDirectory = _folder,
+            IsDryRun = true,
+            Time = _time,
+        };
         var screening = new ListScreening([Path.Combine(_folder, "SDN.CSV")], options);
         Write(Text("lines", Many(20)));
         Assert.Null(screening.Current().Refusal);

@@ -47,6 +47,9 @@ internal sealed class WalletRequests(
     /// <summary>Refuses while a request's whole key is frozen.</summary>
     public ValueTask<Refusal?> CheckFrozenAsync(SignRequest request) => freezes.CheckAsync(request.Key, default, []);
 
-    public async Task<Refusal?> CheckFundsAsync(RequestId id, ImmutableArray<GivenApproval> approvals, CancellationToken cancellationToken) =>
-        (await FindAsync(id, cancellationToken)).Report is { } filed ? await gate.TryAsync(filed, approvals, cancellationToken) : null;
+    public async Task<Refusal?> CheckFundsAsync(
+        RequestId id,
+        ImmutableArray<GivenApproval> approvals,
+        CancellationToken cancellationToken
+    ) => (await FindAsync(id, cancellationToken)).Report is { } filed ? await gate.TryAsync(filed, approvals, cancellationToken) : null;
 }

@@ -153,8 +153,7 @@ internal static class Hints
                 "have it carried out again then: the approvals stay good until the request expires ('vaultgrid request show'); one that expires before has to be made anew, with a longer --expires",
             RefusalCode.KeyFrozen =>
                 "'vaultgrid key show' says who froze it and why; 'vaultgrid key unfreeze' writes the request to lift it",
-            RefusalCode.ScreeningWaits =>
-                "check that the screener runs ('vaultgrid case list' shows what waits), then ask again",
+            RefusalCode.ScreeningWaits => "check that the screener runs ('vaultgrid case list' shows what waits), then ask again",
             RefusalCode.ScreeningHeld => "'vaultgrid wallet deposits' shows what is held; docs/screening.md has the ways out",
             RefusalCode.ScreeningRefused => "settle it with whoever runs the screener; a new request is screened anew",
             RefusalCode.StateStale => "bring the cluster up to date with 'vaultgrid cluster sync', then try again",

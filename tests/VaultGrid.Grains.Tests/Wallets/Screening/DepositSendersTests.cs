@@ -51,7 +51,12 @@ public sealed class DepositSendersTests
 
     private static string[] SendersBehindRouter(string callee, params string[] payers)
     {
-        ValueTransfer[] transfers = [.. payers.Select(payer => Moved(payer, "router")), Moved("another", "stranger"), Moved("router", "customer")];
+        ValueTransfer[] transfers =
+        [
+            .. payers.Select(payer => Moved(payer, "router")),
+            Moved("another", "stranger"),
+            Moved("router", "customer"),
+        ];
         var block = new BlockActivity(1, "", "", default, transfers) { SendersOf = _ => ["signer", callee] };
         return [.. DepositSenders.InBlock(block, transfers[^1])!];
 

@@ -19,7 +19,12 @@ public sealed class HeldBooksTests
         Issued = "0xissued";
 
     private static readonly AssetUnit Coin = new("ETH", 18, null);
-    private static readonly ChainWatchState FirstWatch = new() { Chain = Chain, Tip = new(1, "0x1"), Final = 1 };
+    private static readonly ChainWatchState FirstWatch = new()
+    {
+        Chain = Chain,
+        Tip = new(1, "0x1"),
+        Final = 1,
+    };
     private static readonly GridStateSerializer Serializer = new(GrainAssemblies.All);
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
@@ -60,7 +65,10 @@ public sealed class HeldBooksTests
     [Fact]
     public void Deposit_that_is_screened_anew_is_not_unfrozen_twice()
     {
-        var freeze = new GivenVerdict("client/carol", Clears: false, DateTimeOffset.UnixEpoch, "alert", default, default) { Measure = DepositMeasure.Freeze };
+        var freeze = new GivenVerdict("client/carol", Clears: false, DateTimeOffset.UnixEpoch, "alert", default, default)
+        {
+            Measure = DepositMeasure.Freeze,
+        };
         var anew = Deposit(1, Issued, 1000, ScreeningState.Cleared) with { Freeze = new(Revision: 2, SweptTo: null, IsSwept: false) };
         var change = new WatchChange(FirstWatch, default);
 

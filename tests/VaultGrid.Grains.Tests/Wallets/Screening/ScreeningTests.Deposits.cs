@@ -169,6 +169,7 @@ public sealed partial class ScreeningTests
         // Without a fee, so that only the token can lack.
         var transfer = new Eip1559Transaction
         {
+            Value = 0,
             ChainId = Site.Chain.ChainId,
             Nonce = 0,
             GasLimit = 60_000,

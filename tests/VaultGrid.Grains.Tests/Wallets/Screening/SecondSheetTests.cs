@@ -53,7 +53,14 @@ public sealed class SecondSheetTests
 
     private static ScreeningStatus CaseOf(SheetKind kind)
     {
-        var sheet = new ScreeningSheet { Kind = kind, Key = default, Paths = [], Uses = [], Lines = [] };
+        var sheet = new ScreeningSheet
+        {
+            Kind = kind,
+            Key = default,
+            Paths = [],
+            Uses = [],
+            Lines = [],
+        };
         return new()
         {
             Id = sheet.Hash(),
