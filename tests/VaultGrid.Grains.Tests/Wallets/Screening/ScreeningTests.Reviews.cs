@@ -65,6 +65,7 @@ public sealed partial class ScreeningTests
 
         Assert.Equal(ScreeningStates.Frozen, (await account.ReleaseAsync(frozen.Id, admin: 0, frozen.Freeze)).Value.State);
         Assert.Equal(ScreeningStates.Released, (await account.ReleaseAsync(frozen.Id, admin: 1, frozen.Freeze)).Value.State);
+        account.StartScreener();
         await account.Swept.SweepUntilAsync(SweepStates.Final);
         await VaultSite.UntilAsync("the log has the freeze", async () =>
             (await AuditAsync()).Any(entry =>
