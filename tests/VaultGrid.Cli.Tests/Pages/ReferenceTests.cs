@@ -29,6 +29,7 @@ public sealed class ReferenceTests
     [InlineData("certificate.untrusted", "vaultgrid://relay/main doesn't chain to the pinned root", "the newest bundle")]
     [InlineData("certificate.untrusted", "vaultgrid://relay/main has no certificate path to the pinned root", "the newest bundle")]
     [InlineData("state.conflict", "the backup is of another version, or another share", "'vaultgrid key backup' again")]
+    [InlineData("input.malformed", "nothing is cleared on own.txt: it is empty, or no regular file", "screener --check")]
     public void Hint_follows_the_cause_that_the_detail_names(string code, string detail, string says) =>
         Assert.Contains(says, Hints.For(code, detail), StringComparison.Ordinal);
 

@@ -1,6 +1,7 @@
 using VaultGrid.Cli.Keys;
 using VaultGrid.Client;
 using VaultGrid.Model.Certificates;
+using VaultGrid.Model.Rules;
 
 namespace VaultGrid.Cli.Cases;
 
@@ -36,12 +37,34 @@ internal sealed class CaseQueue(Invocation run, NamedKey key)
                 ExitCode.Refused,
                 RefusalCode.StateConflict.Name(),
                 $"the {read.Kind} is {read.Status.State}, so a reviewer can't {CaseReading.VerbOf(decision)} it",
-                "'vaultgrid case show' has its history; only the key's quorum releases a refused or blocked deposit"
+                $"'vaultgrid case show' has its history; {WayOutOf(read.Status)}"
             );
     }
 
     public async Task<CaseReading> DecideAsync(CaseReading read, ReviewDecision decision, string reason) =>
         Read(await _reviewer.DecideAsync(read.Status, decision, reason, run.Cancellation).OrEnd());
 
-    private CaseReading Read(ScreeningStatus status) => new(status, _reviewer.SheetOf(status).OrEnd(), key.Policy.Book);
+    private static string WayOutOf(ScreeningStatus status) =>
+        status switch
+        {
+            { Deposit: not null } => "only the key's quorum releases a refused or blocked deposit",
+            { State: ScreeningStates.Cleared, Payment: not null } => "to stop the payment, cancel it: 'vaultgrid wallet cancel ACCOUNT ID'",
+            _ => "a payment is only cleared or refused, and only while it waits",
+        };
+
+    private CaseReading Read(ScreeningStatus status)
+    {
+        var sheet = _reviewer.SheetOf(status).OrEnd();
+        return new(status, sheet, key.Policy.Book, SweptAddressOf(sheet));
+    }
+
+    // Derived here: a lying grid would name a harmless address.
+    private string? SweptAddressOf(ScreeningSheet sheet) =>
+        SweepMark.Of(sheet) is not null
+        && sheet is { Paths: [var only], Lines: [var line, ..] }
+        && DerivationPath.Parse(only).Is(out var path, out _)
+        && key.Shared is { } shared
+        && shared.PublicKeyOf(path, null).Is(out var publicKey, out _)
+            ? OwnPayees.AddressOf(line.Chain, path, publicKey)
+            : null;
 }

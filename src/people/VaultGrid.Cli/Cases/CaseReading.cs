@@ -7,7 +7,7 @@ using VaultGrid.Model.Json;
 namespace VaultGrid.Cli.Cases;
 
 /// <summary>A case in words. What it does, and with whom, comes from the sheet that a decision signs.</summary>
-internal sealed record CaseReading(ScreeningStatus Status, ScreeningSheet Sheet, TokenBook Tokens)
+internal sealed record CaseReading(ScreeningStatus Status, ScreeningSheet Sheet, TokenBook Tokens, string? SweptAddress)
 {
     public string Kind => CaseExport.KindOf(Sheet);
 
@@ -91,7 +91,7 @@ internal sealed record CaseReading(ScreeningStatus Status, ScreeningSheet Sheet,
         [
             line.Kind == EffectKind.Transfer ? null : line.Kind.Name(),
             line.Asset is null ? null : BriefText.Amount(line.Amount, line.Chain, line.Asset, Tokens),
-            line.Source is null ? null : $"from {line.Source}",
+            (line.Source ?? SweptAddress) is { } source ? $"from {source}" : null,
             line.Beneficiary is null ? null : $"to {line.Beneficiary}",
             line.Contract is null || line.Contract == line.Asset ? null : $"at {line.Contract}",
             $"on {BriefText.Chain(line.Chain)}",

@@ -81,12 +81,24 @@ internal sealed class PolicyTestCommand()
         var judged = rules.Judge(reading, self, quorum, ownPayee);
         if (judged is not Judgement.Permitted { Settlement: var settlement })
             return Task.FromResult(VerdictText.Refused(reading, judged));
+
+        var harmless = reading with { Effects = [.. reading.Effects.Select(effect => effect with { Loss = null })] };
+        if (rules.Judge(harmless, self, quorum, ownPayee) is Judgement.Permitted { Settlement: var otherwise })
+            reading = reading with { Warnings = [.. reading.Warnings, .. StoppedByLosses(settlement, otherwise)] };
         return Task.FromResult(
             run.Get(_approvers).Length == 0 && run.Get(_caller) is null
                 ? VerdictText.Permits(reading, settlement, quorum)
                 : VerdictText.Decided(reading, settlement.Decide(Claim(run), use => use.Amount <= use.Limit.Most), rules)
         );
     }
+
+    // A verdict lists only the permits that fit.
+    private static IEnumerable<string> StoppedByLosses(RuleSettlement settlement, RuleSettlement withoutLosses) =>
+        withoutLosses
+            .Effects.Zip(settlement.Effects, (harmless, real) => harmless.Permits.Except(real.Permits))
+            .SelectMany(permits => permits)
+            .Distinct()
+            .Select(permit => $"'except losses' keeps this payment from '{permit}'");
 
     private static Report Outside(KeyPolicy policy, SigningAlgorithm algorithm, DerivationPath path)
     {

@@ -44,6 +44,8 @@ internal static class Hints
                 $"check that this machine's clock is within 10 minutes of the holders', then {For(code)}",
             RefusalCode.StateConflict when Says("the backup is of another version") =>
                 "a refresh or a resharing outdates the backups of shares: run 'vaultgrid key backup' again",
+            RefusalCode.InputMalformed when Says("nothing is cleared on ") =>
+                "'vaultgrid screener --check --list FILE' tries a list; docs/screening.md says which lists are fit",
             _ => For(code),
         };
 

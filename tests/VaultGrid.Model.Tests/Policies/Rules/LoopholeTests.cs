@@ -80,6 +80,21 @@ public sealed class LoopholeTests
         Assert.Equal(warnings, RuleReview.Loopholes(rules).Count);
     }
 
+    [Fact]
+    public void Limits_on_payments_are_cited_before_others()
+    {
+        const string Payouts = "permit transfer each 1000 USDT by payouts";
+        var rules = Lines(
+            "token tron:any/coin TRX 6",
+            $"token {OnTron} 6",
+            "permit lending each 7000 TRX by payouts",
+            Payouts,
+            "permit call by payouts"
+        );
+
+        Assert.Contains($"in spite of '{Payouts}'", Assert.Single(RuleReview.Loopholes(rules)), StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData("call", 0)]
     [InlineData("any", 1)]

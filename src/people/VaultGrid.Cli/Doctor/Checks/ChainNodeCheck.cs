@@ -25,7 +25,8 @@ internal static class ChainNodeCheck
         var subject = $"{node.Name} of chain {check.Chain}";
         if (node.Status == ChainCheckText.Ok)
         {
-            var spared = string.Join(", ", node.Methods.Where(method => method.Consequence is not null).Select(ChainCheckText.NameOf));
+            var lacking = node.Methods.Where(method => method is { Consequence: not null, Result: not "untried" });
+            var spared = string.Join(", ", lacking.Select(ChainCheckText.NameOf));
             return [Finding.Ok(subject, spared.Length == 0 ? "has what the wallet needs" : $"the wallet does without {spared}")];
         }
 

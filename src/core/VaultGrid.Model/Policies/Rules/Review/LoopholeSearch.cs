@@ -17,11 +17,13 @@ internal sealed class LoopholeSearch(PolicyRules rules, RuleMatcher open, RuleMa
     // Without parts and fee, so that 'from' and 'fee' stop no example.
     private static readonly RuleCase Case = new(new SigningReading { Parts = [], Effects = [] }, Self: RuleNames.Self, OwnPayee: null);
 
+    // One warning for each open permit. Of the limits that it undoes, those on payments matter most.
     public static IEnumerable<string> In(PolicyRules rules) =>
         rules
             .Permits.Select(open =>
                 rules
-                    .Permits.Select(limited => new LoopholeSearch(rules, open, limited).Warning())
+                    .Permits.OrderByDescending(limited => limited.Rule.Covers(EffectKind.Transfer))
+                    .Select(limited => new LoopholeSearch(rules, open, limited).Warning())
                     .FirstOrDefault(found => found is not null)
             )
             .OfType<string>();
