@@ -61,6 +61,8 @@ internal sealed class ReviewPlays(Scene scene)
         await UntilAsync("alerted", "2", DepositStates.Frozen);
         await UntilAsync("alerted", "3", DepositStates.Final);
         await SweepDownToAsync(address, 2);
+        if (!Desk.Chain.IsBitcoin)
+            await FreezeBesideTheWalletAsync();
     }
 
     private static void Expect(bool isSo, string otherwise)
@@ -70,6 +72,41 @@ internal sealed class ReviewPlays(Scene scene)
     }
 
     private static decimal Coins(string amount) => decimal.Parse(amount, CultureInfo.InvariantCulture);
+
+    // Most of a deposit leaves by a signature from before its freeze, which no sweep knows of.
+    private async Task FreezeBesideTheWalletAsync()
+    {
+        var hot = (await Wallet.GetAccountAsync(Desk.Hot, default)).Value;
+        var issued = (await Wallet.GetAddressAsync(Desk.Hot, "moved", null, default)).Value;
+        Ledger.Pay(issued.Address, Desk.Chain.Units(4));
+        var deposit = await UntilAsync("moved", "4", DepositStates.Final);
+        var signer = new PlainSigner(scene, hot with { Path = issued.Path });
+        var refusal = await signer.RequestAsync(PlainSigner.Transaction(0, hot.Address, Desk.Chain.Units(3), []));
+        Demand(refusal is null, $"a cleared deposit can't be moved: {refusal?.Detail}");
+        await DecideAsync(deposit, ReviewDecision.Freeze);
+        await DemandKeptAsync(0);
+
+        await InsistAsync("the move", async () =>
+        {
+            await signer.SendKeptAsync();
+            Expect(Ledger.BalanceOf(issued.Address) < Desk.Chain.Units(1), "it is in no block");
+        });
+        var rest = Ledger.BalanceOf(issued.Address);
+        var moved = 4 - ((decimal)rest / (decimal)Desk.Chain.Units(1));
+        await DemandKeptAsync(moved);
+
+        Ledger.Pay(issued.Address, Desk.Chain.Units(2));
+        await UntilAsync("moved", "2", DepositStates.Final);
+        await InsistAsync("the next deposit is swept", async () =>
+        {
+            Expect(await scene.Business!.Deposits.SweepAsync() is [], "a sweep is under way");
+            Expect(Ledger.BalanceOf(issued.Address) < rest + Desk.Chain.Units(1), "no sweep begins");
+        });
+        Demand(Ledger.BalanceOf(issued.Address) >= rest, "a sweep has taken the rest of a frozen deposit");
+        await DemandKeptAsync(moved);
+        await DecideAsync(deposit, ReviewDecision.Clear);
+        await DemandKeptAsync(0);
+    }
 
     private async Task<string> AddressOfAsync(string customer) =>
         (await Wallet.GetAddressAsync(Desk.Hot, customer, null, default)).Value.Address;
@@ -106,7 +143,7 @@ internal sealed class ReviewPlays(Scene scene)
             Expect(Ledger.BalanceOf(address) < Desk.Chain.Units(coins + 1), "no sweep begins");
         });
 
-    private Task DemandKeptAsync(int coins) => InsistAsync($"the account keeps {coins}", async () =>
+    private Task DemandKeptAsync(decimal coins) => InsistAsync($"the account keeps {coins}", async () =>
         {
             var balance = (await Wallet.GetBalancesAsync(Desk.Hot, default).OrSetback()).Items[0];
             Expect(Coins(balance.Amount) - Coins(balance.Available) == coins, $"{balance.Available} of {balance.Amount} are available");

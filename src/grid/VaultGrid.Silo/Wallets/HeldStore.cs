@@ -35,6 +35,38 @@ internal sealed class HeldStore(ISqlTables tables, IGrainStorageSerializer seria
         return await tables.ListAsync(query, RecordOf<Movement>, cancellationToken);
     }
 
+    public async Task<IReadOnlyList<FrozenTrail>> TraceAsync(string chain, string? address, CancellationToken cancellationToken)
+    {
+        var drawnOn = new SqlStatement(
+            """
+            SELECT DISTINCT address FROM wallet_movement AS frozen
+            WHERE chain = @chain AND counted = 'Frozen' AND coin IS NULL AND reference IS NOT NULL AND @address IN ('', address)
+                AND (
+                    SELECT 1 FROM wallet_movement
+                    WHERE address = frozen.address AND block >= frozen.block AND asset = frozen.asset AND kind IN ('outgoing', 'fee')
+                    ORDER BY block LIMIT 1) IS NOT NULL
+            """,
+            ("@chain", chain),
+            ("@address", address ?? "")
+        );
+
+        // Other held deposits have paid for nothing.
+        var movements = await tables.ByKeysAsync(
+            new("SELECT record, counted FROM wallet_movement WHERE counted IN ('', 'Frozen', 'Moved') AND address IN"),
+            await tables.ListAsync(drawnOn, row => row.GetString(0), cancellationToken),
+            row => (Movement: RecordOf<Movement>(row), IsFrozen: row.GetString(1) == nameof(HoldKind.Frozen)),
+            cancellationToken
+        );
+        return
+        [
+            .. movements
+                .Where(one => one.Movement.Chain == chain && one.Movement.Reference is not null)
+                .GroupBy(one => (one.Movement.Address, one.Movement.Asset.Contract))
+                .Select(history => FrozenTrail.Of([.. history]))
+                .Where(trail => trail.Moves.Count > 0),
+        ];
+    }
+
     // A return's id is return-DEPOSIT-N, and lies between these two under any collation.
     // Returns take approvals, so they are few: a join would let the planner begin with the dust.
     public Task<IReadOnlyList<string>> ListReturningAsync(IEnumerable<string> payers, CancellationToken cancellationToken) =>

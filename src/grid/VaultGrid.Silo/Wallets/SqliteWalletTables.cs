@@ -214,6 +214,8 @@ internal sealed class SqliteWalletTables(string file) : SqliteTablesWithFeed(fil
             CREATE INDEX wallet_deposit_credited ON wallet_movement (account, state, number) WHERE kind = 'deposit' AND screening IS NULL;
             CREATE INDEX wallet_deposit_keeping ON wallet_movement (account, address, state, number)
                 WHERE screening = 'held' AND coin IS NULL AND hold IS NULL;
+            CREATE INDEX wallet_deposit_frozen ON wallet_movement (chain, counted, address)
+                WHERE counted = 'Frozen' AND coin IS NULL AND reference IS NOT NULL;
             CREATE INDEX wallet_deposit_held_in_sweep ON wallet_movement (account, screening, sweep)
                 WHERE screening IS NOT NULL AND sweep IS NOT NULL;
             CREATE INDEX wallet_deposit_queued ON wallet_movement (account, address, number)

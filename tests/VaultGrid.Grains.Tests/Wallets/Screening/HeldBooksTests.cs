@@ -84,6 +84,7 @@ public sealed class HeldBooksTests
         await store.AddAddressesAsync([new(Account, Chain, Own, null, "m/0", 0), new(Account, Chain, Issued, "alice", "m/1", 0)]);
         await AssertDustIsCountedOnceAsync(store, tables);
         await AssertFreezeFollowsItsSweepAsync(store, new SweepStore(tables, Serializer));
+        await AssertFreezeFollowsTheChainAsync(store);
     }
 
     // Rows that nobody has counted are also what 0.4.0 has left, or still writes.
@@ -154,6 +155,35 @@ public sealed class HeldBooksTests
 
         Task<IReadOnlyList<Movement>> QueuedAsync() =>
             sweeps.ListQueuedAsync(Account, new Dictionary<string, UInt256> { [""] = 0 }, QueuePlace.Of(null), 9, Cancellation);
+    }
+
+    // No sweep is on record, as after a restore. The account's own address holds 1298 already.
+    private static async Task AssertFreezeFollowsTheChainAsync(DepositStore store)
+    {
+        const string Drawn = "0xdrawn",
+            Cold = "0xcold";
+        await store.AddAddressesAsync([new(Account, Chain, Drawn, "bob", "m/2", 0), new("cold", Chain, Cold, null, "m/3", 0)]);
+        await CommitAsync(store, Deposit(10, Drawn, 100, ScreeningState.Frozen), Deposit(11, Drawn, 20, ScreeningState.Cleared));
+        await CommitAsync(store, Deposit(12, Drawn, 5, ScreeningState.Blocked), Paid(13, Own, 20));
+        Assert.Equal(("105", "1298", "0"), await AllAsync());
+
+        await CommitAsync(store, Paid(14, Cold, 60), Paid(15, Own, 30), Paid(16, "0xstranger", 2));
+        await CommitAsync(store, Deposit(17, Drawn, 500, ScreeningState.Cleared) with { Block = new(2, "0x2") });
+        Assert.Equal(("13", "1330", "60"), await AllAsync());
+
+        await CommitAsync(store, Paid(14, Cold, 60) with { State = MovementState.Lost });
+        Assert.Equal(("73", "1330", "0"), await AllAsync());
+
+        async Task<(string, string, string)> AllAsync() =>
+            (await HeldAsync(store, Drawn), await HeldAsync(store, Own), await HeldAsync(store, Cold));
+
+        static Movement Paid(int number, string payee, UInt256 amount) =>
+            Deposit(number, Drawn, amount, ScreeningState.Cleared) with
+            {
+                Kind = MovementKind.Outgoing,
+                Party = payee,
+                Screening = null,
+            };
     }
 
     private static async Task<string> HeldAsync(DepositStore store, string address) =>

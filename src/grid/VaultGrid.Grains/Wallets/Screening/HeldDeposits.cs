@@ -66,9 +66,24 @@ internal static class HeldQueries
             );
         }
 
-        var own = watchers.Where(one => one.Reference is null).Select(one => HeldPlaces.Own(one.Account));
-        var places = await store.Held.SumAsync(chain, [address, .. own], cancellationToken);
-        return new HeldDeposits([.. leaving, .. places.SelectMany(place => place.Sums)], places.Sum(place => place.Version))
+        var owners = watchers.Where(one => one.Reference is null).Select(one => one.Account).ToList();
+        var places = await store.Held.SumAsync(chain, [address, .. owners.Select(HeldPlaces.Own)], cancellationToken);
+        var trails = await store.Held.TraceAsync(chain, owners.Count > 0 ? null : address, cancellationToken);
+        var staying =
+            from sum in places.SelectMany(place => place.Sums)
+            select trails.FirstOrDefault(trail => trail.Address == address && trail.Replaces(sum))?.Staying ?? sum;
+
+        // What has gone to no account is owed by the deposit's own, as in Bitcoin.
+        var payees = trails.SelectMany(trail => trail.Moves).Select(move => move.Payee).OfType<string>();
+        var accounts = (await store.FindAddressesAsync(payees, cancellationToken))
+            .Where(one => one.Chain == chain && one.Reference is null)
+            .ToLookup(one => (string?)one.Address);
+        var arrived =
+            from trail in trails
+            from move in trail.Moves
+            where accounts.Contains(move.Payee) ? move.Payee == address : owners.Contains(trail.Staying.Account)
+            select new HeldSum(trail.Staying.Account, trail.Staying.Asset, HoldKind.Moved, 1, move.Amount);
+        return new HeldDeposits([.. leaving, .. staying, .. arrived], places.Sum(place => place.Version))
         {
             IsWatched = watchers.Count > 0,
         };

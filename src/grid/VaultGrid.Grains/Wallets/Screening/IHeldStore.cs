@@ -12,6 +12,10 @@ public interface IHeldStore
     /// <summary>The held deposits of an account's sweeps under way.</summary>
     Task<IReadOnlyList<Movement>> ListInSweepsAsync(string account, CancellationToken cancellationToken);
 
+    /// <summary>The trails from one deposit address or from all, where anything has left since a frozen deposit came.</summary>
+    /// <remarks>It knows the freezes that <see cref="SumAsync"/> has counted.</remarks>
+    Task<IReadOnlyList<FrozenTrail>> TraceAsync(string chain, string? address, CancellationToken cancellationToken);
+
     /// <summary>The ids of the held deposits whose returns these accounts have ordered.</summary>
     Task<IReadOnlyList<string>> ListReturningAsync(IEnumerable<string> payers, CancellationToken cancellationToken);
 
