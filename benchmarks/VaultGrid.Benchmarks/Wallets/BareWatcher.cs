@@ -40,7 +40,7 @@ internal sealed class BareWatcher(DepositStore store, ChainWatcher watcher)
         if (await watcher.WatchAsync(account, rescanFrom: null, cancellationToken) is { } refusal)
             throw new BenchmarkException(refusal.Detail);
         await store.AddAddressesAsync([
-            .. addresses.Select((address, at) => new WatchedAddress(Account, chain.Id, address.ToString(), $"c{at}", "m", 0)),
+            .. addresses.Select((address, at) => new WatchedAddress(Account, chain.Id, address.ToString(), $"c{at}", $"m/{at}", 0)),
         ]);
         return new BareWatcher(store, watcher);
     }

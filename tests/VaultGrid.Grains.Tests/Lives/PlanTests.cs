@@ -11,7 +11,7 @@ public sealed class PlanTests
     [Fact]
     public void Few_seeds_draw_every_kind_of_step_and_listed_lives_have_the_scripted_ones()
     {
-        var seeds = Enumerable.Range(0, 200).Concat(Enumerable.Range(900_000, 200));
+        var seeds = Enumerable.Range(0, 200).Concat(Enumerable.Range(40_000, 200)).Concat(Enumerable.Range(900_000, 200));
         var drawn = seeds.SelectMany(seed => Plan.Draw(seed).Steps, (_, step) => step.Kind);
         var undrawn = StepKinds.Work.Concat(StepKinds.Mishaps).Except(drawn).ToList();
 

@@ -81,7 +81,7 @@ internal sealed class MemoryWatch : IAsyncDisposable
     {
         _customers++;
         address ??= Chain.StrangerAddress(_customers);
-        await _store.AddAddressesAsync([new(_account.Name, _link.Id, address, $"customer-{_customers}", "m", FirstBlock: 0)]);
+        await _store.AddAddressesAsync([new(_account.Name, _link.Id, address, $"customer-{_customers}", $"m/{_customers}", FirstBlock: 0)]);
         return address;
     }
 
