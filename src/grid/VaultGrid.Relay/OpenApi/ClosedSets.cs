@@ -18,6 +18,7 @@ internal static class ClosedSets
         [(typeof(GridEvent), "type")] = EventTypes.All.Append(EventTypes.WebhookTest),
         [(typeof(PayoutStatus), "state")] = ConstantsOf(typeof(PaymentStates)),
         [(typeof(ScreeningSummary), "state")] = ConstantsOf(typeof(ScreeningStates)),
+        [(typeof(HeldAmount), "state")] = [DepositStates.Held, DepositStates.Blocked, DepositStates.Frozen],
         [(typeof(LostPaymentEnd), "state")] = ConstantsOf(typeof(PaymentStates)).Where(PaymentStates.IsEnd),
         [(typeof(RequestStatus), "state")] = Enum.GetValues<RequestState>().Select(state => state.Name()),
         [(typeof(TrustStatus), "state")] = Enum.GetValues<TrustState>().Select(state => state.Name()),
