@@ -70,7 +70,7 @@ test-slow: precompiled ## run the slow tests: chaos, keys' lives, released grids
 test-all: precompiled ## run all three tiers; ANALYZE=1 runs the analyzers too, SOAK=1 makes the long tests long
 	@eng/test quick grids slow
 
-docs: build ## write docs/commands.md, docs/codes.md and the tables of methods from the code
+docs: build ## write docs/reference/commands.md, docs/reference/codes.md and the tables of methods from the code
 	@VAULTGRID_RECORD=docs eng/only VaultGrid.Cli.Tests -class '*.ReferenceTests'
 	@VAULTGRID_RECORD=docs eng/only VaultGrid.Chain.Tests -class '*.NeedListTests'
 

@@ -107,11 +107,11 @@ relay:
     parentRefs: []
     hostnames: []
 
-# Other grids that hold shares of keys together with this one: docs/sites.md. Silos call them with the Secret site-tls.
+# Other grids that hold shares of keys together with this one: docs/more/sites.md. Silos call them with the Secret site-tls.
 # [{ name: south, clusters: [4], address: "https://south.example:8443", relays: ["vaultgrid://relay/south"], cidrs: [192.0.2.0/28] }]
 sites: []
 
-# The sample backend of docs/exchange.md.
+# The sample backend of docs/build/backend.md.
 exchange:
   enabled: false
   # Merged into its settings, such as { Exchange: { Accounts: … } }. Put no secret here.
@@ -121,7 +121,7 @@ exchange:
     requests: { cpu: 100m, memory: 128Mi }
     limits: { memory: 512Mi }
 
-# A platform for isolated nodes: docs/services.md.
+# A platform for isolated nodes: docs/more/isolated-nodes.md.
 platform:
   enabled: false
   # What users call it, and the host:port at which devices and nodes reach it. Both are on its card.
@@ -140,7 +140,7 @@ platform:
     requests: { cpu: 100m, memory: 128Mi }
     limits: { memory: 768Mi }
 
-# The key manager of a device registry: docs/services.md.
+# The key manager of a device registry: docs/more/isolated-nodes.md.
 dpk:
   enabled: false
   # The key that owns the registry.
@@ -156,7 +156,7 @@ dpk:
     requests: { cpu: 100m, memory: 128Mi }
     limits: { memory: 512Mi }
 
-# Your backend with `vaultgrid agent --wallet` as its sidecar, at 127.0.0.1:8560: docs/agent.md.
+# Your backend with `vaultgrid agent --wallet` as its sidecar, at 127.0.0.1:8560: docs/more/agent.md.
 backend:
   enabled: false
   # The order by which each account is swept, such as { exchange: { gasAccount: gas } }.
@@ -173,7 +173,7 @@ backend:
     requests: { cpu: 100m, memory: 128Mi }
     limits: { memory: 512Mi }
 
-# `vaultgrid screener`, with its client's files in the Secret `screener`: docs/screening.md.
+# `vaultgrid screener`, with its client's files in the Secret `screener`: docs/build/screening.md.
 screener:
   enabled: false
   # Such as [1/exchange].

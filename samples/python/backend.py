@@ -1,4 +1,4 @@
-"""A custody backend on `vaultgrid agent --wallet`, with Python's standard library alone. See docs/agent.md.
+"""A custody backend on `vaultgrid agent --wallet`, with Python's standard library alone. See docs/more/agent.md.
 
 backend.py AGENT ACCOUNT  address CUSTOMER | sweep | pay ID PAYEE AMOUNT | listen PORT
 """

@@ -1,4 +1,4 @@
-// Carries RTP over UDP on the loopback, protected by libsrtp2 with the keys that two DPK modules agreed on (docs/dpk.md).
+// Carries RTP over UDP on the loopback, protected by libsrtp2 with the keys that two DPK modules agreed on (docs/more/dpk.md).
 //   srtp-echo PORT        sends each packet's payload back
 //   srtp-echo PORT TEXT   sends the text, and prints the answer
 // Standard input holds srtpSend and srtpReceive, decoded: 30 bytes each.

@@ -7,7 +7,7 @@ namespace VaultGrid.Architecture.Tests;
 /// <summary>Measured figures come from the committed run of the benchmarks, and are rounded to two digits.</summary>
 public sealed partial class FigureTests
 {
-    private static readonly string Sizing = File.ReadAllText(Repository.PathOf("docs/sizing.md"));
+    private static readonly string Sizing = File.ReadAllText(Repository.PathOf("docs/reference/sizing.md"));
 
     [Fact]
     public void Each_figure_of_the_sizing_page_is_that_of_its_row()
@@ -22,7 +22,7 @@ public sealed partial class FigureTests
     }
 
     [Theory]
-    [InlineData("docs/sizing.md")]
+    [InlineData("docs/reference/sizing.md")]
     [InlineData("README.md")]
     public void Page_has_no_figure_without_a_row(string page)
     {

@@ -1,6 +1,6 @@
 namespace VaultGrid.Architecture.Tests;
 
-/// <summary>Who may reference whom (docs/architecture.md): arrows point downwards, and no silo-side process can hold a share.</summary>
+/// <summary>Who may reference whom (src/README.md): arrows point downwards, and no silo-side process can hold a share.</summary>
 public sealed class ReferenceTests
 {
     /// <summary>For every project, all that it may reference directly. Adding a line here is a decision about the trust boundary.</summary>

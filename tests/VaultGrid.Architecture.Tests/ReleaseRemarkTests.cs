@@ -6,7 +6,13 @@ namespace VaultGrid.Architecture.Tests;
 public sealed partial class ReleaseRemarkTests
 {
     // The reference of commands is generated, and some options exist only for earlier releases.
-    private static readonly string[] AboutReleases = ["docs/upgrade.md", "CHANGELOG.md", "CONTRIBUTING.md", "docs/commands.md"];
+    private static readonly string[] AboutReleases =
+    [
+        "docs/operate/upgrade.md",
+        "CHANGELOG.md",
+        "CONTRIBUTING.md",
+        "docs/reference/commands.md",
+    ];
 
     [Fact]
     public void Only_pages_about_releases_name_an_earlier_one()

@@ -5,7 +5,8 @@ using VaultGrid.Chain.Evm;
 namespace VaultGrid.Dpk.Tests;
 
 /// <summary>
-/// A chain with a registry and its key manager. The owner's key is in this process; docs/dpk.md and the demonstration have it in a vault.
+/// A chain with a registry and its key manager. The owner's key is in this process; docs/more/dpk.md and the demonstration have it in a
+/// vault.
 /// </summary>
 public sealed class Site : IAsyncLifetime
 {

@@ -12,7 +12,10 @@ public sealed class DocumentedSettingTests
     [Fact]
     public void Every_setting_is_on_a_page_that_names_its_section()
     {
-        var pages = Directory.GetFiles(Repository.PathOf("docs"), "*.md").Select(page => WordsInCode(File.ReadAllText(page))).ToList();
+        var pages = Directory
+            .GetFiles(Repository.PathOf("docs"), "*.md", SearchOption.AllDirectories)
+            .Select(page => WordsInCode(File.ReadAllText(page)))
+            .ToList();
         var settings = Sections().SelectMany(section => Settings(section.Name, section.Type)).ToList();
 
         var unnamed = settings.Where(setting => !pages.Exists(words => words.IsSupersetOf(setting.Split(':').TakeLast(2)))).ToList();

@@ -4,7 +4,7 @@ using Microsoft.AspNetCore.Http;
 namespace VaultGrid.Relay.Tests;
 
 /// <summary>
-/// What the relay makes of a key manager that is missing, refuses or talks nonsense. docs/dpk.md runs it with a real one.
+/// What the relay makes of a key manager that is missing, refuses or talks nonsense. docs/more/dpk.md runs it with a real one.
 /// </summary>
 public sealed class KeyManagerSocketTests
 {

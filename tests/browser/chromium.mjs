@@ -1,4 +1,4 @@
-// Chromium with a profile of its own, set up as docs/console.md tells people to: it trusts the grid's root and has a client's certificate.
+// Chromium with a profile of its own, set up as docs/reference/console.md tells people to: it trusts the grid's root and has a client's certificate.
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { chromium } from 'playwright-core';

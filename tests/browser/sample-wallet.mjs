@@ -1,4 +1,4 @@
-// The reader of docs/samples.md at the sample wallet's page. Prints the id of the request to approve, and ends when its payment is final.
+// The reader of samples/README.md at the sample wallet's page. Prints the id of the request to approve, and ends when its payment is final.
 // Arguments: the page's address, and optionally a directory for screenshots.
 import assert from 'node:assert/strict';
 import { execSync } from 'node:child_process';

@@ -1,4 +1,4 @@
-// Verifies an exported audit log by docs/formats.md alone: chains, signatures, Merkle root, the ends that enclaves signed; and a proof of inclusion. Node's own crypto,
+// Verifies an exported audit log by docs/reference/formats.md alone: chains, signatures, Merkle root, the ends that enclaves signed; and a proof of inclusion. Node's own crypto,
 // nothing of VaultGrid. A certificate's role and revocation are checked elsewhere; that a CA under the root issued it is checked here.
 //
 //   node audit.mjs export.jsonl authorities.pem [proof.json]

@@ -1,4 +1,4 @@
-// Reads docs/formats.md in code: verifies every signature of Trusts, Domains and retirements from the documents alone, then, given the
+// Reads docs/reference/formats.md in code: verifies every signature of Trusts, Domains and retirements from the documents alone, then, given the
 // throwaway wrap key of one HSM, opens a Domain and decrypts a file. Node's own crypto, nothing of VaultGrid.
 //
 //   node domains.mjs [folder]      default: ../vectors/domains

@@ -2,7 +2,7 @@
 //
 //   node open-backup.mjs PASSPHRASE-FILE FILE…    with private keys (*.key), backups of one key (*.backup) and any pieces (*.piece)
 //
-// This is the proof that "Notation" and "Backups" in docs/formats.md are enough. Take nothing from VaultGrid's source: mend the page.
+// This is the proof that "Notation" and "Backups" in docs/reference/formats.md are enough. Take nothing from VaultGrid's source: mend the page.
 // No signature is verified, since no CA is at hand. Compare the key's addresses with ones that you know.
 import crypto from "node:crypto";
 import { readFileSync } from "node:fs";

@@ -1,4 +1,4 @@
-// The watch-only wallet of docs/signing.md: given what 'key xpub --json' says of m/84'/0'/0', prints a PSBT that pays 0.01 BTC from its first address.
+// The watch-only wallet of docs/more/keys.md: given what 'key xpub --json' says of m/84'/0'/0', prints a PSBT that pays 0.01 BTC from its first address.
 import ecc from '@bitcoinerlab/secp256k1';
 import { BIP32Factory } from 'bip32';
 import { payments, Psbt } from 'bitcoinjs-lib';

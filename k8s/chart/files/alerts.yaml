@@ -1,4 +1,4 @@
-# Alert rules for Prometheus. docs/monitoring.md explains each and says what to do.
+# Alert rules for Prometheus. docs/operate/monitoring.md explains each and says what to do.
 groups:
   - name: vaultgrid
     rules:

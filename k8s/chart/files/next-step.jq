@@ -1,5 +1,5 @@
 # The next step of an update, given all StatefulSets and Pods of the nodes and the relays' Deployment as one list.
-# The order is that of docs/upgrade.md: silos, relays, enclaves. Yields { do, say, warnings }, and what the step acts on.
+# The order is that of docs/operate/upgrade.md: silos, relays, enclaves. Yields { do, say, warnings }, and what the step acts on.
 
 def silo(containers): containers[]? | select(.name == "silo");
 def label_of(name): .metadata.labels[name];

@@ -7,7 +7,7 @@ namespace VaultGrid.Demo;
 
 /// <summary>
 /// What the demonstration leaves: <c>artifacts/demo.json</c>, with everything needed to verify its signatures elsewhere
-/// (docs/development.md).
+/// (docs/start/first-payment.md).
 /// </summary>
 internal sealed class DemoRecord
 {

@@ -17,7 +17,7 @@ internal static class DataDisk
         Directory.CreateDirectory(Root);
         _ = Machine.WaitFor(
             () => Directory.GetDirectories("/sys/block").Order(StringComparer.Ordinal).FirstOrDefault(TryMount),
-            "no disk has an ext4 file system with node.conf in it (docs/image.md)"
+            "no disk has an ext4 file system with node.conf in it (docs/security/tees.md)"
         );
         if (new FileInfo(Settings).Length > SettingsLimit)
             throw new FormatException($"node.conf is longer than {SettingsLimit} bytes");
@@ -28,7 +28,7 @@ internal static class DataDisk
     public static string Grant(string file)
     {
         if (!File.Exists(file))
-            throw new IOException($"the disk has no {Path.GetFileName(file)} (docs/image.md)");
+            throw new IOException($"the disk has no {Path.GetFileName(file)} (docs/security/tees.md)");
         File.SetUnixFileMode(file, UnixFileMode.UserRead);
         return EnclaveUser.Own(file);
     }

@@ -6,7 +6,7 @@ using VaultGrid.Boot;
 // It mounts disks and sets addresses: nothing for a machine that is running already.
 if (Environment.ProcessId != 1)
 {
-    Notices.Say("error: this is the first process of the enclave's image (docs/image.md), and can't be started by hand");
+    Notices.Say("error: this is the first process of the enclave's image (docs/security/tees.md), and can't be started by hand");
     return 2;
 }
 

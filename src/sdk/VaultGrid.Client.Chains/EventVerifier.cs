@@ -1,9 +1,9 @@
 namespace VaultGrid.Client;
 
 /// <summary>
-/// Verifies events against blockchain nodes of your own, so that a silo or relay can't have you credit or refund (docs/events.md, "Check an
-/// event"). Keep one for each chain; any number of threads may use it. A node's fault is <see cref="VerdictKind.Pending"/>, never an
-/// exception.
+/// Verifies events against blockchain nodes of your own, so that a silo or relay can't have you credit or refund (docs/build/events.md,
+/// "Check an event"). Keep one for each chain; any number of threads may use it. A node's fault is <see cref="VerdictKind.Pending"/>, never
+/// an exception.
 /// </summary>
 public sealed class EventVerifier : IDisposable
 {

@@ -1,6 +1,6 @@
 namespace VaultGrid.Client.Hosting;
 
-/// <summary>Pays without people, from accounts whose key's rules have a permit for this client (docs/policies.md).</summary>
+/// <summary>Pays without people, from accounts whose key's rules have a permit for this client (docs/build/rules.md).</summary>
 public interface IOwnCallWallet
 {
     /// <summary>

@@ -16,7 +16,7 @@ public sealed class VaultGridOptions
     /// <value><c>VAULTGRID_AUTHORITIES</c>.</value>
     public string? AuthoritiesFile { get; set; }
 
-    /// <summary>The pins by which addresses are verified (docs/trust.md).</summary>
+    /// <summary>The pins by which addresses are verified (docs/build/backend.md).</summary>
     /// <value><c>VAULTGRID_PINS</c>.</value>
     public string? PinsFile { get; set; }
 

@@ -44,7 +44,9 @@ public sealed class InMemoryGrid
 
     /// <summary>Opens an empty account of a new key.</summary>
     /// <param name="name">The name of both.</param>
-    /// <param name="rules">The key's rules (docs/policies.md), without lists and groups. A key without any pays what is approved.</param>
+    /// <param name="rules">
+    /// The key's rules (docs/build/rules.md), without lists and groups. A key without any pays what is approved.
+    /// </param>
     public WalletAccountStatus AddAccount(string name, params IEnumerable<string> rules) =>
         Change(wallet =>
             wallet.Open(

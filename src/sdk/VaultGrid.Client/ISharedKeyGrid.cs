@@ -1,7 +1,7 @@
 namespace VaultGrid.Client;
 
 /// <summary>
-/// Keys that nodes generated together, of which no node has more than a share (docs/hsm.md). Reached as
+/// Keys that nodes generated together, of which no node has more than a share (docs/more/keys.md). Reached as
 /// <see cref="IVaultGrid.SharedKeys"/>, through the same transports.
 /// Creation, refresh ahead of time, resharing, deletion and restoring are requests, filed and approved as all others are.
 /// </summary>

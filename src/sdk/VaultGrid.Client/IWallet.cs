@@ -1,8 +1,8 @@
 namespace VaultGrid.Client;
 
 /// <summary>
-/// Accounts on EVM chains and Bitcoin (docs/wallet.md). The wallet builds a payment, keeps it, files its request, and goes on by itself
-/// once that is approved: it has it signed, sends it and follows it until it is final.
+/// Accounts on EVM chains and Bitcoin (docs/build/payments.md). The wallet builds a payment, keeps it, files its request, and goes on by
+/// itself once that is approved: it has it signed, sends it and follows it until it is final.
 /// </summary>
 /// <remarks>
 /// Every call may be repeated. After a time-out, repeat the order under the same <see cref="PaymentOrder.Id"/>: it is never paid twice.

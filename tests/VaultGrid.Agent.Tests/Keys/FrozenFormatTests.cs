@@ -3,7 +3,7 @@ using System.Text;
 
 namespace VaultGrid.Agent.Tests;
 
-/// <summary>Bytes as docs/formats.md has them, written out without the code that makes them.</summary>
+/// <summary>Bytes as docs/reference/formats.md has them, written out without the code that makes them.</summary>
 public sealed class FrozenFormatTests(AgentGrid grid)
 {
     private static readonly string Ones = new('1', 64);

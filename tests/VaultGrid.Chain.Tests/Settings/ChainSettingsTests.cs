@@ -6,7 +6,7 @@ namespace VaultGrid.Chain.Tests;
 
 public sealed class ChainSettingsTests
 {
-    private static readonly string Manual = File.ReadAllText(Repository.PathOf("docs/chains.md"));
+    private static readonly string Manual = File.ReadAllText(Repository.PathOf("docs/build/chains.md"));
 
     [Fact]
     public void The_manuals_example_binds_and_the_manual_names_every_setting()

@@ -6,7 +6,9 @@ using VaultGrid.Testing.Tee;
 
 namespace VaultGrid.Cli.Tests.Commands;
 
-/// <summary>A cluster on stand-ins for SNP whose firmware updates change their sealing keys, mended as docs/tee.md says.</summary>
+/// <summary>
+/// A cluster on stand-ins for SNP whose firmware updates change their sealing keys, mended as docs/security/tees.md says.
+/// </summary>
 public sealed class FirmwareUpdateTests : IAsyncLifetime
 {
     private const string Administrators = """

@@ -4,7 +4,9 @@ using VaultGrid.Enclave.Contracts;
 
 namespace VaultGrid.Cli.Tests.Commands;
 
-/// <summary>Backups that real enclaves wrote once (tests/vectors/backups) open for ever, by the command and by docs/formats.md.</summary>
+/// <summary>
+/// Backups that real enclaves wrote once (tests/vectors/backups) open for ever, by the command and by docs/reference/formats.md.
+/// </summary>
 public sealed class KeyRecoverTests
 {
     private static readonly string Vectors = Repository.PathOf("tests", "vectors", "backups");

@@ -31,11 +31,13 @@ public sealed class DoctorTextTests
 
     [Fact]
     public void Every_check_is_on_the_page() =>
-        Assert.All(Check.All, check => Assert.Contains($"| `{check.Name}` |", Page.Named("faults.md").Text, StringComparison.Ordinal));
+        Assert.All(Check.All, check =>
+            Assert.Contains($"| `{check.Name}` |", Page.Named("reference/checks.md").Text, StringComparison.Ordinal)
+        );
 
     [Fact]
     public void Ways_out_name_pages_that_exist() =>
-        Assert.All(Regex.Matches(Source, @"docs/[\w-]+\.md"), page => Assert.True(File.Exists(Repository.PathOf(page.Value)), page.Value));
+        Assert.All(Regex.Matches(Source, @"docs/[\w/-]+\.md"), page => Assert.True(File.Exists(Repository.PathOf(page.Value)), page.Value));
 
     [Fact]
     public void Ways_out_name_commands_that_exist() => Assert.All(Regex.Matches(Source, "'vaultgrid ([a-z][a-z -]*[a-z])"), quoted =>

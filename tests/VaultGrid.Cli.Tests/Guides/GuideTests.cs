@@ -9,7 +9,7 @@ public sealed partial class GuideTests
     [Fact]
     public void First_day_takes_twelve_commands_and_its_new_backup_three_and_no_openssl()
     {
-        var page = Page.Named("first-day.md");
+        var page = Page.Named("operate/first-day.md");
         Assert.InRange(Typed().Count(page.Text), 1, 12);
         Assert.DoesNotContain("openssl", page.Text, StringComparison.OrdinalIgnoreCase);
     }
@@ -17,7 +17,7 @@ public sealed partial class GuideTests
     [Fact]
     public void Replacing_a_holder_takes_twelve_commands_and_its_new_backup_three()
     {
-        var section = Page.Named("backup.md")
+        var section = Page.Named("operate/recovery.md")
             .Text.Split("\n## ")
             .Single(part => part.StartsWith("Replace a node", StringComparison.Ordinal));
         var blocks = new Page("backup.md", section.Split("<!-- run")[0]).Blocks().Where(block => block.IsCommand);
@@ -32,7 +32,9 @@ public sealed partial class GuideTests
     [Fact]
     public void Rebuilding_a_site_takes_twenty_commands()
     {
-        var section = Page.Named("backup.md").Text.Split("\n## ").Single(part => part.StartsWith("Rebuild", StringComparison.Ordinal));
+        var section = Page.Named("operate/recovery.md")
+            .Text.Split("\n## ")
+            .Single(part => part.StartsWith("Rebuild", StringComparison.Ordinal));
         var blocks = new Page("backup.md", section.Split("<!-- run")[0]).Blocks().Where(block => block.IsCommand);
         var lines = blocks.SelectMany(block => block.Text.Split('\n', StringSplitOptions.RemoveEmptyEntries));
 

@@ -1,5 +1,5 @@
 # The mishaps of Life.cs. After each accident come the manual's steps, and nothing else.
-# It is the rehearsal of docs/first-day.md: everybody works in one directory. KeyLifeTests.cs sets the variables in capitals.
+# It is the rehearsal of docs/operate/first-day.md: everybody works in one directory. KeyLifeTests.cs sets the variables in capitals.
 . "${BASH_SOURCE%/*}/promise.sh"
 gcc -shared -fPIC -o crash.so "${BASH_SOURCE%/*}/crash.c"
 head -c 24 /dev/urandom | base64 >passphrase

@@ -1,4 +1,4 @@
-# The mishaps of a life across sites, and then the steps of docs/sites.md. Node 1 of each of four sites holds a share; node 2 holds none.
+# The mishaps of a life across sites, and then the steps of docs/more/sites.md. Node 1 of each of four sites holds a share; node 2 holds none.
 . "${BASH_SOURCE%/*}/promise.sh"
 admins=(site-{1,2,3}/ceremony/admin-1)
 backup_options=(--all-sites)

@@ -3,12 +3,13 @@ using System.Text.RegularExpressions;
 namespace VaultGrid.Cli.Tests.Lying;
 
 /// <summary>
-/// SECURITY.md and docs/claims.md name a test as <c>[its name with spaces][ItsClass]</c>, in the last column of their tables of claims.
+/// SECURITY.md and docs/security/threat-model.md name a test as <c>[its name with spaces][ItsClass]</c>, in the last column of their tables
+/// of claims.
 /// </summary>
 public sealed partial class SecurityPageTests
 {
     private const string Summary = "SECURITY.md";
-    private const string Further = "docs/claims.md";
+    private const string Further = "docs/security/threat-model.md";
 
     private static IEnumerable<string> Claims =>
         $"{Read(Summary)}\n{Read(Further)}"

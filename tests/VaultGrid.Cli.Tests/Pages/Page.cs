@@ -10,7 +10,7 @@ internal sealed partial record Page(string Name, string Text)
     public static IReadOnlyList<Page> All { get; } =
     [
         .. Directory
-            .GetFiles(Repository.PathOf("docs"), "*.md")
+            .GetFiles(Repository.PathOf("docs"), "*.md", SearchOption.AllDirectories)
             .Order()
             .Prepend(Repository.PathOf("README.md"))
             .Select(path => new Page(Path.GetRelativePath(Repository.PathOf("docs"), path), File.ReadAllText(path))),

@@ -8,10 +8,10 @@ namespace VaultGrid.Cli.Tests.Pages;
 public sealed class ReferenceTests
 {
     [Fact]
-    public void Every_command_and_option_is_in_the_reference() => AssertIsCurrent("commands.md", Reference.Commands());
+    public void Every_command_and_option_is_in_the_reference() => AssertIsCurrent("reference/commands.md", Reference.Commands());
 
     [Fact]
-    public void Every_refusal_code_is_in_the_reference() => AssertIsCurrent("codes.md", Reference.Codes());
+    public void Every_refusal_code_is_in_the_reference() => AssertIsCurrent("reference/codes.md", Reference.Codes());
 
     [Fact]
     public void Every_refusal_code_has_a_meaning_and_a_way_out() =>
@@ -69,7 +69,7 @@ public sealed class ReferenceTests
         var options = OptionsIn((await Command.RunAsync(LocalProgram.Find(program), arguments.Split(' '))).Output).ToList();
 
         Assert.NotEmpty(options);
-        Assert.Empty(options.Except(Page.All.Where(page => page.Name != "commands.md").SelectMany(page => OptionsIn(page.Text))));
+        Assert.Empty(options.Except(Page.All.Where(page => page.Name != "reference/commands.md").SelectMany(page => OptionsIn(page.Text))));
     }
 
     private static IEnumerable<string> OptionsIn(string text) => Regex.Matches(text, "--[a-z][a-z0-9-]*").Select(option => option.Value);

@@ -19,7 +19,7 @@ internal static partial class SmallGrid
         ("ready  1/1,1/2,1/3", "ready  1/1"),
     ];
 
-    /// <summary>True where the tests have to bring up the grid of docs/development.md for the page.</summary>
+    /// <summary>True where the tests have to bring up the grid of docs/start/first-payment.md for the page.</summary>
     public static bool NeedsSharedKey(Page page) => IsSoak && page.Needs("small") is not null;
 
     public static Page Fit(Page page)

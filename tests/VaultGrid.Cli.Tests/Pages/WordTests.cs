@@ -2,13 +2,13 @@ using System.Text.RegularExpressions;
 
 namespace VaultGrid.Cli.Tests.Pages;
 
-/// <summary>Words that docs/glossary.md has replaced stay out of the manual, the help texts and the messages.</summary>
+/// <summary>Words that docs/reference/glossary.md has replaced stay out of the manual, the help texts and the messages.</summary>
 public sealed partial class WordTests
 {
     [Fact]
     public void Pages_and_help_use_no_replaced_word() =>
         Assert.Empty(
-            Page.All.Where(page => page.Name != "glossary.md").SelectMany(page => Found(page.Name, Code().Replace(page.Text, "")))
+            Page.All.Where(page => page.Name != "reference/glossary.md").SelectMany(page => Found(page.Name, Code().Replace(page.Text, "")))
         );
 
     [Fact]

@@ -147,7 +147,7 @@ public sealed class FileEncryptionTests
     [Fact]
     public async Task The_last_flag_is_authenticated()
     {
-        // The same file key, header and bytes under the other flag: built by hand from the description in docs/formats.md.
+        // The same file key, header and bytes under the other flag: built by hand from the description in docs/reference/formats.md.
         using var fileKey = SecretBytes.Random(32);
         var header = Header(fileKey, FileHeader.SmallestChunkBits);
         var key = HKDF.DeriveKey(

@@ -2,7 +2,7 @@ namespace VaultGrid.Enclave.Tests;
 
 /// <summary>
 /// What is signed, hashed or sealed about shared keys keeps its bytes. The expected hashes were computed apart from this code, from
-/// docs/formats.md.
+/// docs/reference/formats.md.
 /// </summary>
 public sealed class SharedFormatTests
 {

@@ -11,7 +11,7 @@ public sealed class WebhookSealTests : IDisposable
 {
     private const string Id = "0123456789abcdef0123456789abcdef";
 
-    // Sealed by docs/formats.md with Node's crypto, for the key file of the bytes 0 to 31.
+    // Sealed by docs/reference/formats.md with Node's crypto, for the key file of the bytes 0 to 31.
     private const string Frozen =
         """{"vg":1,"state":{"0":"","1":null,"2":[{"0":"a","1":"""
         + "\"BAVAhmPZTgOC85LaGKnoh3uyP7nE0gMkHc8II1q+CazSF0BSYzPjMRwpopCsCEQwcDqxiuHwaWf8M63pyhLOOH0=\",\"2\":"

@@ -52,7 +52,7 @@ public sealed class SafetyRuleTests
         Holder[] holders = [.. Enumerable.Range(1, 3).Select(node => new Holder(NodeId.Parse($"1/{node}"), Lack.Expired))];
 
         Assert.All([HolderMargin.OfShares(holders, faulty: 1), HolderMargin.OfCopies(holders)], margin =>
-            Assert.Equal((0, "renew the nodes' certificates (docs/calendar.md)"), (margin.Spare, margin.Remedy))
+            Assert.Equal((0, "renew the nodes' certificates (docs/operate/routine.md)"), (margin.Spare, margin.Remedy))
         );
     }
 

@@ -2,7 +2,7 @@ using Microsoft.Data.Sqlite;
 
 namespace VaultGrid.Grains.Tests;
 
-/// <content>Backups of the silo's SQLite files, made and restored as docs/backup.md says.</content>
+/// <content>Backups of the silo's SQLite files, made and restored as docs/operate/recovery.md says.</content>
 internal sealed partial class VaultSite
 {
     private string SiloFolder => Path.Combine(_directory.FullName, "silo");

@@ -91,7 +91,7 @@ public sealed class PasskeyPaymentTests(WalletSite site) : WalletTests(site)
     [Fact]
     public async Task Phones_approve_a_payment_that_waited_through_their_enrolment()
     {
-        // What docs/phones.md grants their host.
+        // What docs/reference/console.md grants their host.
         await Site.Site.ChangeRightsAsync("grant requester to client/phones on cluster 1");
         var (grid, people) = (Site.Site.As("client/phones"), Site.Site.Admins);
         TestPhone[] phones = [new(people.Admins[0]), new(people.Admins[1])];

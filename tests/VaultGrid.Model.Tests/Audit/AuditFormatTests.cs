@@ -2,7 +2,7 @@ using VaultGrid.Crypto;
 
 namespace VaultGrid.Model.Tests.Audit;
 
-/// <summary>The bytes of entries, heads and leaves, against hashes that another program computed from docs/formats.md.</summary>
+/// <summary>The bytes of entries, heads and leaves, against hashes that another program computed from docs/reference/formats.md.</summary>
 public sealed class AuditFormatTests
 {
     private static readonly AuditEntry Entry = new()

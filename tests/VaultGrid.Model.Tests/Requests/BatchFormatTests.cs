@@ -4,7 +4,7 @@ using VaultGrid.Crypto.Ethereum;
 
 namespace VaultGrid.Model.Tests;
 
-/// <summary>The bytes of a batch. The expected ones were computed from docs/formats.md, "Batch", without this code.</summary>
+/// <summary>The bytes of a batch. The expected ones were computed from docs/reference/formats.md, "Batch", without this code.</summary>
 public sealed class BatchFormatTests
 {
     private const string Request = """

@@ -4,7 +4,7 @@ using VaultGrid.Model.Effects;
 
 namespace VaultGrid.Model.Tests;
 
-/// <summary>The frozen bytes were made from docs/formats.md by other code.</summary>
+/// <summary>The frozen bytes were made from docs/reference/formats.md by other code.</summary>
 public sealed class ScreeningFormatTests
 {
     private const string Payee = "0x52908400098527886E0F7030069857D2E4169EE7";

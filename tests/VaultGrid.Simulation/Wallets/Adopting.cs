@@ -1,6 +1,6 @@
 namespace VaultGrid.Simulation;
 
-/// <summary>docs/strangers.md: the operator looks each stranger up in the backend's books.</summary>
+/// <summary>docs/build/payments.md: the operator looks each stranger up in the backend's books.</summary>
 internal sealed class Adopting(Desk desk, Withdrawals withdrawals)
 {
     private IWallet Wallet => desk.Estate.Home.Grid.Wallet;

@@ -4,7 +4,7 @@ using VaultGrid.Testing.Chains;
 
 namespace VaultGrid.Simulation;
 
-/// <summary>Customers who pay in, and a backend that credits them from the feed and sweeps, as docs/restored.md says.</summary>
+/// <summary>Customers who pay in, and a backend that credits them from the feed and sweeps, as docs/operate/recovery.md says.</summary>
 internal sealed class Deposits(Desk desk)
 {
     private readonly Dictionary<string, string> _customers = [];

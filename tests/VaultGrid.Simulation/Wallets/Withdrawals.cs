@@ -2,7 +2,7 @@ using VaultGrid.Crypto.Ethereum;
 
 namespace VaultGrid.Simulation;
 
-/// <summary>A backend that pays as docs/restored.md says: it repeats each order until that has an end.</summary>
+/// <summary>A backend that pays as docs/operate/recovery.md says: it repeats each order until that has an end.</summary>
 internal sealed class Withdrawals(Desk desk)
 {
     private readonly List<Withdrawal> _all = [];

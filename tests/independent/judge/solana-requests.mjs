@@ -174,7 +174,7 @@ export function drawTransaction(world, lifetime, instructions, flaw) {
 
 export const flaws = ["two prices", "too large", "lookup table"];
 
-// docs/formats.md, "Solana".
+// docs/reference/formats.md, "Solana".
 export function documentOf(transaction, proof, cosigners) {
   const u32 = (number) => Buffer.from(number.toString(16).padStart(8, "0"), "hex");
   const field = (value) => Buffer.concat([u32(value.length), Buffer.from(value)]);

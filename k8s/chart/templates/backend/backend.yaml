@@ -1,4 +1,4 @@
-{{- /* A backend and its agent (docs/agent.md). Only the agent has the client's key, and only this pod reaches it. */}}
+{{- /* A backend and its agent (docs/more/agent.md). Only the agent has the client's key, and only this pod reaches it. */}}
 {{- if and .Values.backend.enabled (eq .Values.part "workloads") }}
 {{- $backend := .Values.backend }}
 {{- $orders := dict }}

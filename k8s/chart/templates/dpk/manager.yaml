@@ -1,4 +1,4 @@
-{{- /* The key manager of docs/dpk.md. It is a client of the grid, and its key stays out of the relays' namespace. */}}
+{{- /* The key manager of docs/more/dpk.md. It is a client of the grid, and its key stays out of the relays' namespace. */}}
 {{- if and .Values.dpk.enabled (eq .Values.part "workloads") }}
 {{- $dpk := .Values.dpk }}
 apiVersion: apps/v1

@@ -1,4 +1,4 @@
-{{- /* The platform of docs/remote-operating.md. It needs nothing of the grid. */}}
+{{- /* The platform of docs/more/isolated-nodes.md. It needs nothing of the grid. */}}
 {{- if and .Values.platform.enabled (eq .Values.part "workloads") }}
 {{- $platform := .Values.platform }}
 {{- $name := required "platform.name is empty; set it to what users call the platform" $platform.name }}

@@ -1,4 +1,4 @@
-{{- /* The screener of docs/screening.md. It has a namespace of its own, so that whoever pays can't read its key. */}}
+{{- /* The screener of docs/build/screening.md. It has a namespace of its own, so that whoever pays can't read its key. */}}
 {{- if and .Values.screener.enabled (eq .Values.part "workloads") }}
 {{- $screener := .Values.screener }}
 apiVersion: apps/v1

@@ -1,6 +1,8 @@
 namespace VaultGrid.Crypto;
 
-/// <summary>Encrypts and decrypts files of any length in constant memory (four to five chunks). Format: docs/formats.md.</summary>
+/// <summary>
+/// Encrypts and decrypts files of any length in constant memory (four to five chunks). Format: docs/reference/formats.md.
+/// </summary>
 public static class FileEncryption
 {
     /// <summary>Writes header and chunks.</summary>

@@ -9,7 +9,7 @@ namespace VaultGrid.Crypto;
 /// </summary>
 /// <remarks>
 /// All of it is authenticated: the stream part by every chunk and by the wrapped key, the envelope by the wrapped key. Layout:
-/// docs/formats.md.
+/// docs/reference/formats.md.
 /// </remarks>
 public sealed class FileHeader
 {

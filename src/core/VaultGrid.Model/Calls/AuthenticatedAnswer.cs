@@ -3,7 +3,7 @@ using VaultGrid.Model.Wire;
 namespace VaultGrid.Model;
 
 /// <summary>
-/// An answer that only the caller can open, and only an HSM of the Domain's Trust can have written (docs/formats.md, "Call"). A
+/// An answer that only the caller can open, and only an HSM of the Domain's Trust can have written (docs/reference/formats.md, "Call"). A
 /// <see cref="SealedBox"/> gives the first alone: whoever carries a call knows its answer key.
 /// </summary>
 /// <remarks>

@@ -6,7 +6,7 @@ namespace VaultGrid.Model;
 
 /// <summary>
 /// Asks one enclave, the dealer, to share an existing key among holders: it becomes a shared <c>ecdsa</c> key with the same addresses
-/// (docs/moving.md). Approved by the administrators pinned at provisioning and, if the grid has the key, by that key's quorum too. No
+/// (docs/more/keys.md). Approved by the administrators pinned at provisioning and, if the grid has the key, by that key's quorum too. No
 /// passkey counts. The request is for the clusters of the holders and of the old key.
 /// </summary>
 public sealed record ImportKeyRequest : Request, ISharedKeyBirth

@@ -6,8 +6,8 @@ using VaultGrid.Model.Wire;
 namespace VaultGrid.Model;
 
 /// <summary>
-/// What a screener judges and signs (docs/formats.md, "Screening"). An enclave makes the sheet of a payment anew from the bytes that it
-/// signs, so a screener needs no decoder, and a false sheet gets no signature. The fee is no part of it.
+/// What a screener judges and signs (docs/reference/formats.md, "Screening"). An enclave makes the sheet of a payment anew from the bytes
+/// that it signs, so a screener needs no decoder, and a false sheet gets no signature. The fee is no part of it.
 /// </summary>
 public sealed record ScreeningSheet
 {

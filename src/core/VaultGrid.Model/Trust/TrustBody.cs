@@ -8,8 +8,9 @@ namespace VaultGrid.Model;
 /// What a Trust says, without its signatures: which HSMs serve, which operators decide, how many of them it takes, and what it follows.
 /// </summary>
 /// <remarks>
-/// Binary, self-contained, one encoding per value (docs/formats.md); its hash names the Trust. Reading it checks form, order, distinctness
-/// and the bounds of the quorum; whether it counts is <see cref="TrustVerifier"/>'s to say. Without operators it is a Bootstrap Trust.
+/// Binary, self-contained, one encoding per value (docs/reference/formats.md); its hash names the Trust. Reading it checks form, order,
+/// distinctness and the bounds of the quorum; whether it counts is <see cref="TrustVerifier"/>'s to say. Without operators it is a
+/// Bootstrap Trust.
 /// </remarks>
 public sealed class TrustBody
 {

@@ -5,7 +5,7 @@ namespace VaultGrid.Enclave.Contracts;
 
 /// <summary>
 /// The backup of one share as people keep it: with the key's creation record and policies, so that any f + 1 such files of one version are
-/// enough to bring the key back (docs/formats.md).
+/// enough to bring the key back (docs/reference/formats.md).
 /// </summary>
 /// <param name="Signed">The backup as its enclave signed it.</param>
 /// <param name="Backup">What that says.</param>

@@ -69,7 +69,7 @@ internal static class Preflight
             return PreflightCheck.Ok(
                 "sandbox",
                 RuntimeFeature.IsDynamicCodeCompiled
-                    ? "every rule of check-sandbox holds; this build runs on the JIT, which makes code in memory (docs/sandbox.md)"
+                    ? "every rule of check-sandbox holds; this build runs on the JIT, which makes code in memory (docs/security/tees.md)"
                     : "every rule of check-sandbox holds"
             );
 

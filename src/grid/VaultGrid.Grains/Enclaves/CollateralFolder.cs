@@ -5,8 +5,8 @@ using VaultGrid.Model.Wire;
 namespace VaultGrid.Grains.Enclaves;
 
 /// <summary>
-/// The certificates, lists and documents that operators supply for the machines of this silo's enclaves (docs/membership.md, "Collateral").
-/// They are read at every attestation, so a renewed file counts at once.
+/// The certificates, lists and documents that operators supply for the machines of this silo's enclaves (docs/security/tees.md,
+/// "Collateral"). They are read at every attestation, so a renewed file counts at once.
 /// </summary>
 internal static partial class CollateralFolder
 {

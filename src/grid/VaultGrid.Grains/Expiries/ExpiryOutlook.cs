@@ -43,7 +43,7 @@ internal sealed class ExpiryOutlook(TrustedAuthorities trusted, bool hasOtherSit
 
     private IEnumerable<Expiry> OfAuthority(RoleCertificate authority)
     {
-        yield return Of(authority, "replace this CA with 'vaultgrid ca rotate', and finish the rotation (docs/rotation.md)");
+        yield return Of(authority, "replace this CA with 'vaultgrid ca rotate', and finish the rotation (docs/operate/emergencies.md)");
         if (trusted.ListOf(authority) is not { } list)
             yield break;
         var remedy = authority.Role switch
@@ -73,7 +73,7 @@ internal sealed class ExpiryOutlook(TrustedAuthorities trusted, bool hasOtherSit
             CertificateIdentity.Device(collateral.Node),
             null,
             new ValidityPeriod(collateral.From, collateral.Until),
-            "put the maker's current files into the CollateralDirectory of the node's silo (docs/membership.md)"
+            "put the maker's current files into the CollateralDirectory of the node's silo (docs/security/tees.md)"
         );
 
     private Expiry Of(RoleCertificate certificate, string remedy) =>

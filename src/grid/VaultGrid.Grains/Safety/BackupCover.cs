@@ -19,7 +19,11 @@ internal sealed record BackupCover(string State, string Summary, string? Remedy)
     public static BackupCover OfUnknownPolicy(BackupRecords records) =>
         IsEmpty(records)
             ? NoRecord
-            : new(KeySafety.Untested, "there is a backup, but the policy in force is unknown", "restore the key from it (docs/backup.md)");
+            : new(
+                KeySafety.Untested,
+                "there is a backup, but the policy in force is unknown",
+                "restore the key from it (docs/operate/recovery.md)"
+            );
 
     /// <summary>Of a copied or dealt key. No cluster can make up for another's part, so each needs its backup.</summary>
     /// <param name="records">What the grid remembers.</param>

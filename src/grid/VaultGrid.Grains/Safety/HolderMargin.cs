@@ -7,8 +7,9 @@ namespace VaultGrid.Grains.Safety;
 /// <param name="Growth">How the key gets more holders than it was made with.</param>
 internal sealed record HolderMargin(IReadOnlyList<Holder> Holders, int? Spare, string Needs, string Growth)
 {
-    private const string AddMembers = "add members to the cluster (docs/membership.md)";
-    private const string Restore = "restore the key from its backup with 'vaultgrid node replace' or 'grid rebuild' (docs/backup.md)";
+    private const string AddMembers = "add members to the cluster (docs/security/tees.md)";
+    private const string Restore =
+        "restore the key from its backup with 'vaultgrid node replace' or 'grid rebuild' (docs/operate/recovery.md)";
 
     /// <summary>What may bring a missing key back without its backup.</summary>
     private string Revival { get; init; } = "start its holders";
@@ -76,7 +77,7 @@ internal sealed record HolderMargin(IReadOnlyList<Holder> Holders, int? Spare, s
     {
         var needed = faulty + 1;
         int? spare = holders.Count(holder => holder.HasPart) < needed ? null : Math.Max(0, holders.Count(holder => holder.Counts) - needed);
-        return new(holders, spare, $"{needed}", "give it more holders with 'vaultgrid hsm reshare' (docs/hsm.md)");
+        return new(holders, spare, $"{needed}", "give it more holders with 'vaultgrid hsm reshare' (docs/more/keys.md)");
     }
 
     /// <summary>Of a key that the catalogue lacks, whoever has a share of it.</summary>
@@ -90,14 +91,17 @@ internal sealed record HolderMargin(IReadOnlyList<Holder> Holders, int? Spare, s
         lack switch
         {
             Lack.Silent => ("doesn't answer", "start the nodes that don't answer, or run 'vaultgrid node replace' for lost ones"),
-            Lack.Held => ("is held", "find out why a node is held (docs/faults.md)"),
-            Lack.Revoked => ("is revoked", "run 'vaultgrid node replace' to its end (docs/backup.md)"),
-            Lack.Expired => ("has an expired certificate", "renew the nodes' certificates (docs/calendar.md)"),
-            Lack.Lists => ("is stopped by expired revocation lists", "run 'vaultgrid ca routine' and 'grid routine' (docs/calendar.md)"),
-            Lack.Replaced => ("is another enclave now", "run 'vaultgrid node replace' to its end (docs/backup.md)"),
+            Lack.Held => ("is held", "find out why a node is held (docs/reference/checks.md)"),
+            Lack.Revoked => ("is revoked", "run 'vaultgrid node replace' to its end (docs/operate/recovery.md)"),
+            Lack.Expired => ("has an expired certificate", "renew the nodes' certificates (docs/operate/routine.md)"),
+            Lack.Lists => (
+                "is stopped by expired revocation lists",
+                "run 'vaultgrid ca routine' and 'grid routine' (docs/operate/routine.md)"
+            ),
+            Lack.Replaced => ("is another enclave now", "run 'vaultgrid node replace' to its end (docs/operate/recovery.md)"),
             Lack.NoCopy => ("has no copy", "run 'vaultgrid cluster sync'"),
-            Lack.NoShare => ("lacks its share", "run 'vaultgrid hsm repair' (docs/hsm.md)"),
-            Lack.Unrecorded => ("was replaced, and counts after the next refresh", "run 'vaultgrid hsm refresh' (docs/hsm.md)"),
+            Lack.NoShare => ("lacks its share", "run 'vaultgrid hsm repair' (docs/more/keys.md)"),
+            Lack.Unrecorded => ("was replaced, and counts after the next refresh", "run 'vaultgrid hsm refresh' (docs/more/keys.md)"),
             _ => throw new ArgumentOutOfRangeException(nameof(lack), lack, "Not a lack."),
         };
 }

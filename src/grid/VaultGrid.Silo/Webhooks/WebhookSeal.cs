@@ -5,9 +5,9 @@ using VaultGrid.Grains;
 namespace VaultGrid.Silo.Webhooks;
 
 /// <summary>
-/// Seals webhooks' secrets for the silos' keys (docs/formats.md, "A webhook's secret"). No key travels: a silo that can't open a secret
-/// leaves an empty box with its public key in the row, and a silo that can fills it. So whoever writes the database can get the secrets,
-/// and whoever only reads it can't.
+/// Seals webhooks' secrets for the silos' keys (docs/reference/formats.md, "A webhook's secret"). No key travels: a silo that can't open a
+/// secret leaves an empty box with its public key in the row, and a silo that can fills it. So whoever writes the database can get the
+/// secrets, and whoever only reads it can't.
 /// </summary>
 internal sealed partial class WebhookSeal : IDisposable
 {

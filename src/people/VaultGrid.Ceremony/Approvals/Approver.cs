@@ -5,7 +5,8 @@ using VaultGrid.Model.Certificates;
 namespace VaultGrid.Ceremony.Approvals;
 
 /// <summary>
-/// Signs approvals and rejections on an administrator's own machine. OpenSSL makes the same (docs/cli.md, "Approve with OpenSSL alone").
+/// Signs approvals and rejections on an administrator's own machine. OpenSSL makes the same (docs/reference/cli.md, "Approve with OpenSSL
+/// alone").
 /// </summary>
 public static class Approver
 {

@@ -3,7 +3,7 @@ using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Ceremony.Authorities;
 
-/// <content>A CA gives way to a successor (docs/rotation.md). The old CA's key is never needed.</content>
+/// <content>A CA gives way to a successor (docs/operate/emergencies.md). The old CA's key is never needed.</content>
 public sealed partial class GridAuthorities
 {
     /// <summary>

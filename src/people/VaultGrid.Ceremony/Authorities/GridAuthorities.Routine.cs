@@ -2,7 +2,7 @@ using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Ceremony.Authorities;
 
-/// <content>What the routine goes by (docs/calendar.md).</content>
+/// <content>What the routine goes by (docs/operate/routine.md).</content>
 public sealed partial class GridAuthorities
 {
     /// <summary>

@@ -5,7 +5,8 @@ using VaultGrid.Model.Certificates;
 namespace VaultGrid.Ceremony.Trusts;
 
 /// <summary>
-/// Makes an operator's signature under a Trust on the operator's own machine; whoever has but OpenSSL makes the same one (docs/formats.md).
+/// Makes an operator's signature under a Trust on the operator's own machine; whoever has but OpenSSL makes the same one
+/// (docs/reference/formats.md).
 /// </summary>
 public static class TrustSigner
 {

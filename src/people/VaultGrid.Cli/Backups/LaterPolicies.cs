@@ -6,8 +6,8 @@ using VaultGrid.Model.Wire;
 namespace VaultGrid.Cli.Backups;
 
 /// <summary>
-/// The file beside a shared key's backup with the changes of policy since (docs/formats.md). It holds no secret, and counts only by the
-/// approvals in it, which lead on from the policy that the shares are bound to.
+/// The file beside a shared key's backup with the changes of policy since (docs/reference/formats.md). It holds no secret, and counts only
+/// by the approvals in it, which lead on from the policy that the shares are bound to.
 /// </summary>
 internal static class LaterPolicies
 {

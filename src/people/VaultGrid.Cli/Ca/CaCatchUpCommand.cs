@@ -22,7 +22,7 @@ internal sealed class CaCatchUpCommand()
         var missing = authorities.MissingAuthorities;
         foreach (var ca in missing)
             run.Screen.Progress(
-                $"warning: the key of {ca} is not in this backup, so its nodes stop when its list expires: restore a newer backup, or replace that CA (docs/backup.md)"
+                $"warning: the key of {ca} is not in this backup, so its nodes stop when its list expires: restore a newer backup, or replace that CA (docs/operate/recovery.md)"
             );
 
         var report = new Report(new JsonObject { ["caughtUp"] = Uris(behind), ["missing"] = Uris(missing) });

@@ -9,34 +9,34 @@ namespace VaultGrid.Cli.Doctor;
 internal sealed record Check(string Name, string Page, Func<SiteSurvey, Task<IEnumerable<Finding>>> Examine)
 {
     /// <summary>The one check that is made of a site that doesn't answer.</summary>
-    public static readonly Check Grid = new("grid", "docs/faults.md", GridCheck.Examine);
+    public static readonly Check Grid = new("grid", "docs/reference/checks.md", GridCheck.Examine);
 
     public static readonly IReadOnlyList<Check> All =
     [
         Grid,
-        new("nodes", "docs/faults.md", NodeCheck.ExamineAsync),
-        new("alarms", "docs/sessions.md", NodeCheck.ExamineAlarms),
-        new("keys", "docs/faults.md", KeyCheck.Examine),
-        new("spares", "docs/key-safety.md", SpareCheck.Examine),
-        new("pins", "docs/trust.md", PinCheck.ExamineAsync),
-        new("device-keys", "docs/upgrade.md", PinCheck.ExamineDeviceKeys),
-        new("backups", "docs/backup.md", BackupCheck.Examine),
-        new("domain-files", "docs/backup.md", BackupCheck.ExamineDomains),
-        new("quorums", "docs/calendar.md", QuorumCheck.Examine),
-        new("prices", "docs/policies.md", PriceCheck.Examine),
-        new("permits", "docs/policies.md", PermitCheck.Examine),
-        new("rights", "docs/rights.md", RightsCheck.Examine),
-        new("lists", "docs/calendar.md", ListCheck.ExamineAsync),
-        new("expiries", "docs/calendar.md", ExpiryCheck.ExamineAsync),
-        new("wallet", "docs/restored.md", WalletCheck.ExamineAsync),
-        new("chains", "docs/chains.md", ChainNodeCheck.ExamineAsync),
-        new("deposits", "docs/deposits.md", DepositCheck.ExamineAsync),
-        new("screening", "docs/screening.md", ScreeningCheck.ExamineAsync),
-        new("webhooks", "docs/events.md", WebhookCheck.ExamineAsync),
-        new("clocks", "docs/faults.md", ClockCheck.Examine),
-        new("disks", "docs/sizing.md", DiskCheck.Examine),
-        new("versions", "docs/upgrade.md", VersionCheck.Examine),
-        new("hosts", "docs/silos.md", HostCheck.Examine),
+        new("nodes", "docs/reference/checks.md", NodeCheck.ExamineAsync),
+        new("alarms", "docs/more/dealt-keys.md", NodeCheck.ExamineAlarms),
+        new("keys", "docs/reference/checks.md", KeyCheck.Examine),
+        new("spares", "docs/operate/routine.md", SpareCheck.Examine),
+        new("pins", "docs/build/backend.md", PinCheck.ExamineAsync),
+        new("device-keys", "docs/operate/upgrade.md", PinCheck.ExamineDeviceKeys),
+        new("backups", "docs/operate/recovery.md", BackupCheck.Examine),
+        new("domain-files", "docs/operate/recovery.md", BackupCheck.ExamineDomains),
+        new("quorums", "docs/operate/routine.md", QuorumCheck.Examine),
+        new("prices", "docs/build/rules.md", PriceCheck.Examine),
+        new("permits", "docs/build/rules.md", PermitCheck.Examine),
+        new("rights", "docs/reference/rights.md", RightsCheck.Examine),
+        new("lists", "docs/operate/routine.md", ListCheck.ExamineAsync),
+        new("expiries", "docs/operate/routine.md", ExpiryCheck.ExamineAsync),
+        new("wallet", "docs/operate/recovery.md", WalletCheck.ExamineAsync),
+        new("chains", "docs/build/chains.md", ChainNodeCheck.ExamineAsync),
+        new("deposits", "docs/build/deposits.md", DepositCheck.ExamineAsync),
+        new("screening", "docs/build/screening.md", ScreeningCheck.ExamineAsync),
+        new("webhooks", "docs/build/events.md", WebhookCheck.ExamineAsync),
+        new("clocks", "docs/reference/checks.md", ClockCheck.Examine),
+        new("disks", "docs/reference/sizing.md", DiskCheck.Examine),
+        new("versions", "docs/operate/upgrade.md", VersionCheck.Examine),
+        new("hosts", "docs/operate/install.md", HostCheck.Examine),
     ];
 
     private Check(string name, string page, Func<SiteSurvey, IEnumerable<Finding>> examine)

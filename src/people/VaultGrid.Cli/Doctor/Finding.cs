@@ -36,7 +36,7 @@ internal sealed record Finding(Verdict Verdict, string Subject, string Cause, st
             RefusalCode.InputUnsupported or RefusalCode.ResourceUnknown => Unchecked(
                 subject,
                 "too old a version to tell",
-                "upgrade silos, relays and enclaves, in that order (docs/upgrade.md)"
+                "upgrade silos, relays and enclaves, in that order (docs/operate/upgrade.md)"
             ),
             RefusalCode.EnclaveDetached => Unchecked(subject, "no answer", "start the enclave, and the silo that it is attached to"),
             _ => Unchecked(subject, problem.Detail, Hints.For(problem.Code, problem.Detail) ?? "try again"),

@@ -56,7 +56,7 @@ internal sealed record RequestFile(RequestDocument Request, byte[]? Document)
 
     private DocumentKind? Kind => Request.Request.NamedDocument()?.Kind;
 
-    /// <summary>The document as its file holds it: text as it is, a Trust as a document's file (docs/formats.md).</summary>
+    /// <summary>The document as its file holds it: text as it is, a Trust as a document's file (docs/reference/formats.md).</summary>
     public byte[] DocumentFileBytes() => Kind == DocumentKind.Trust ? DocumentFile.Write(TrustBodyKind, Document!) : Document!;
 
     private static bool IsJson(DocumentKind? kind) =>

@@ -35,7 +35,7 @@ internal sealed record DescribedSharing(int Faulty, PolicyRules Rules);
 /// <param name="Files">Their key and certificate in their own directory, without the ending.</param>
 internal sealed record KeyHolder(Participant Who, CertificateIdentity Identity, string Files);
 
-/// <summary>A grid as its owners describe it (docs/grid-file.md), checked.</summary>
+/// <summary>A grid as its owners describe it (docs/reference/grid-file.md), checked.</summary>
 internal sealed record GridDescription
 {
     public required string Name { get; init; }

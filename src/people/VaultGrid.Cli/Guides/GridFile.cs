@@ -28,7 +28,10 @@ internal static partial class GridFile
     public static GridDescription Read(string path)
     {
         if (!File.Exists(path))
-            throw CommandEndedException.Usage($"there is no file {path}", "describe the grid in it: docs/first-day.md has an example");
+            throw CommandEndedException.Usage(
+                $"there is no file {path}",
+                "describe the grid in it: docs/operate/first-day.md has an example"
+            );
         var text = InputFile.Utf8(path, Limit);
         var written = Parse(text);
         var deployment = written.Deployment switch
@@ -64,7 +67,7 @@ internal static partial class GridFile
     }
 
     public static CommandEndedException Wrong(string what) =>
-        CommandEndedException.Usage($"grid.json: {what}", "docs/grid-file.md describes the file");
+        CommandEndedException.Usage($"grid.json: {what}", "docs/reference/grid-file.md describes the file");
 
     public static CommandEndedException Wrong(string member, string what) => Wrong($"'{member}' {what}");
 
@@ -115,7 +118,7 @@ internal static partial class GridFile
             return;
         var permits = grid.Sharing!.Rules.Rules.Where(rule => !rule.Forbids).ToList();
         if (!permits.Exists(rule => rule.Callers.Contains(trial.Sweeper) && MayPayItself(rule)))
-            throw Wrong("rules", $"has no permit by which '{trial.Sweeper}' sweeps: docs/sweeps.md shows one");
+            throw Wrong("rules", $"has no permit by which '{trial.Sweeper}' sweeps: docs/build/deposits.md shows one");
         if (!permits.Exists(rule => rule.Callers.IsEmpty))
             throw Wrong("rules", "has no permit for the trial's payment, which administrators approve: add \"permit transfer\"");
 

@@ -5,7 +5,9 @@ using VaultGrid.Cli.Guides.Steps;
 
 namespace VaultGrid.Cli.Guides;
 
-/// <summary>The first day (docs/first-day.md): from a description to a pinned grid with a tested backup and a first payment.</summary>
+/// <summary>
+/// The first day (docs/operate/first-day.md): from a description to a pinned grid with a tested backup and a first payment.
+/// </summary>
 internal sealed class GridInitCommand()
     : GuideCommand(
         "init",

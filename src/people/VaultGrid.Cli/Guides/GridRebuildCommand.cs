@@ -7,7 +7,7 @@ using VaultGrid.Enclave.Contracts;
 
 namespace VaultGrid.Cli.Guides;
 
-/// <summary>After the loss of a site (docs/backup.md): its clusters are formed anew, and their keys restored.</summary>
+/// <summary>After the loss of a site (docs/operate/recovery.md): its clusters are formed anew, and their keys restored.</summary>
 internal sealed class GridRebuildCommand()
     : GuideCommand(
         "rebuild",
@@ -133,7 +133,7 @@ internal sealed class GridRebuildCommand()
                 $"have every client run 'vaultgrid pins forget --cluster N --keep-policies' for cluster {string.Join(", ", grid.Clusters)}"
             );
             await LedgerHandOver.AwaitAsync(turn, [.. grid.Nodes]);
-            turn.Ask("the wallet's ledgers were lost with the nodes: before backends repeat their orders, follow docs/restored.md");
+            turn.Ask("the wallet's ledgers were lost with the nodes: before backends repeat their orders, follow docs/operate/recovery.md");
             await new BackupRenewal(turn, nodes).RunAsync(backups.Shared);
             turn.Ask("at the end, back up each key that 'vaultgrid grid status' doesn't show as tested");
             turn.Ask("at the end, erase all copies of the folder, which holds the backups");
@@ -189,6 +189,6 @@ internal sealed class GridRebuildCommand()
     private static void CheckNoDemand(Invocation run, GridDescription grid)
     {
         foreach (var cluster in grid.Clusters.Where(cluster => run.Pins!.Current.DemandsOn(cluster).Count > 0))
-            throw CommandEndedException.Usage($"your pins demand a TEE of cluster {cluster}", "rebuild it by hand: docs/by-hand.md");
+            throw CommandEndedException.Usage($"your pins demand a TEE of cluster {cluster}", "rebuild it by hand: docs/more/by-hand.md");
     }
 }

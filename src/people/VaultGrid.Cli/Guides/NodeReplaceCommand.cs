@@ -6,7 +6,7 @@ using VaultGrid.Cli.Guides.Steps;
 
 namespace VaultGrid.Cli.Guides;
 
-/// <summary>After the loss of nodes (docs/backup.md): empty enclaves take their numbers, their keys and their shares.</summary>
+/// <summary>After the loss of nodes (docs/operate/recovery.md): empty enclaves take their numbers, their keys and their shares.</summary>
 internal sealed class NodeReplaceCommand()
     : GuideCommand(
         "replace",

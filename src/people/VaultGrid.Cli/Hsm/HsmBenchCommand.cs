@@ -158,7 +158,7 @@ internal sealed class HsmBenchCommand()
                     }
                 )
             )
-            .Line("published: the system that this one follows, with one client on 16 servers with 1 GbE (docs/hsm.md)");
+            .Line("published: the system that this one follows, with one client on 16 servers with 1 GbE (docs/more/keys.md)");
     }
 
     private static double? Number(double value) => double.IsFinite(value) ? Math.Round(value, 4) : null;

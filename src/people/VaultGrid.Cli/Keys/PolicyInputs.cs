@@ -19,7 +19,7 @@ internal static class PolicyInputs
         Inputs.Required<string[]>("--admin FILE", "Certificate of an administrator; given once for each");
 
     public static Option<string?> Rules() =>
-        Inputs.Optional("--rules FILE", "What the key may do with what it signs: a file of rules, one a line (docs/policies.md)");
+        Inputs.Optional("--rules FILE", "What the key may do with what it signs: a file of rules, one a line (docs/build/rules.md)");
 
     public static Option<string[]> TokenNames() =>
         Inputs.Repeated(

@@ -45,7 +45,7 @@ internal sealed record RoutineParcel(AuthorityBundle Bundle, IReadOnlyList<RoleC
                 ExitCode.Refused,
                 RefusalCode.CertificateUntrusted.Name(),
                 $"{path} is under a Root that your bundle lacks, with the SHA-256 {Hex.Encode(stranger.Thumbprint.Span)}",
-                "it is another grid's, or forged; a new Root of your own comes in a bundle that you trust (docs/rotation.md)"
+                "it is another grid's, or forged; a new Root of your own comes in a bundle that you trust (docs/operate/emergencies.md)"
             );
 
         var bundle = file with { Certificates = [.. all.Where(each => each.Role.IsAuthority()).Select(each => each.Der)] };

@@ -32,9 +32,9 @@ internal static class Hints
                 $"--grid with another site's address asks that one; otherwise {For(code)}",
             RefusalCode.PolicyRules when Model.Rules.LimitAdvice.IsIn(detail) =>
                 "'vaultgrid key limits KEY' shows what is left of each total",
-            RefusalCode.GridUnavailable when Says("wallet adopt") => "don't refund the order; docs/strangers.md says how to go on",
+            RefusalCode.GridUnavailable when Says("wallet adopt") => "don't refund the order; docs/build/payments.md says how to go on",
             RefusalCode.GridUnavailable when Says("the wallet stands still") || Says("ledger") =>
-                "'vaultgrid wallet status' shows which accounts wait, and docs/restored.md what to do",
+                "'vaultgrid wallet status' shows which accounts wait, and docs/operate/recovery.md what to do",
             RefusalCode.ClusterUnknown or RefusalCode.EnclaveDetached when Says("ask that site") => "give that site's address with --grid",
             RefusalCode.StateStale when Says("site '") && Says("Admin CA") =>
                 "that site must publish the newest bundle: 'vaultgrid ca bundle FILE --publish'",
@@ -45,7 +45,7 @@ internal static class Hints
             RefusalCode.StateConflict when Says("the backup is of another version") =>
                 "a refresh or a resharing outdates the backups of shares: run 'vaultgrid key backup' again",
             RefusalCode.InputMalformed when Says("nothing is cleared on ") =>
-                "'vaultgrid screener --check --list FILE' tries a list; docs/screening.md says which lists are fit",
+                "'vaultgrid screener --check --list FILE' tries a list; docs/build/screening.md says which lists are fit",
             _ => For(code),
         };
 
@@ -60,7 +60,7 @@ internal static class Hints
             RefusalCode.InputUnsupported => "use one of the kinds that the command's --help lists",
             RefusalCode.FrameMalformed => "check that the silo's Socket setting names an enclave's socket, and read the enclave's log",
             RefusalCode.FrameTooLarge => "send a smaller document",
-            RefusalCode.FrameVersion => "run the same version of silo and enclave (docs/upgrade.md)",
+            RefusalCode.FrameVersion => "run the same version of silo and enclave (docs/operate/upgrade.md)",
             RefusalCode.RequestExpiryTooFar => "make a new request with a shorter --expires, and check this machine's clock",
             RefusalCode.RequestCluster => "make a new request with the right --cluster; 'vaultgrid key list' shows where keys are",
             RefusalCode.RequestUnknown => "file it with 'vaultgrid request submit', or look for it with 'vaultgrid request list'",
@@ -73,25 +73,25 @@ internal static class Hints
                 "check that the certificate and the CA bundle belong to this grid, and that the relay's certificate names the host that you call",
             RefusalCode.CertificateRole => "use a certificate of the role that the error names; 'vaultgrid ca show DIR' lists them",
             RefusalCode.CertificateExpired =>
-                "check the clock; renew the certificate with 'vaultgrid ca renew DIR --certificate FILE --out NEW' and install it (docs/calendar.md)",
+                "check the clock; renew the certificate with 'vaultgrid ca renew DIR --certificate FILE --out NEW' and install it (docs/operate/routine.md)",
             RefusalCode.CertificateRevoked =>
-                "revocation is final: certify a new key with 'vaultgrid ca issue', or replace the node (docs/backup.md)",
+                "revocation is final: certify a new key with 'vaultgrid ca issue', or replace the node (docs/operate/recovery.md)",
             RefusalCode.CertificateWeak => "use a P-256 key or an RSA key of at least 3072 bits, with SHA-256",
             RefusalCode.CertificateKey => "pass the key that belongs to the certificate; every identity needs a key of its own",
             RefusalCode.RevocationsStale =>
-                "publish the newest bundle; if the CA directory came from a backup, run 'vaultgrid ca catch-up' and 'vaultgrid ca refresh-lists' first (docs/backup.md)",
+                "publish the newest bundle; if the CA directory came from a backup, run 'vaultgrid ca catch-up' and 'vaultgrid ca refresh-lists' first (docs/operate/recovery.md)",
             RefusalCode.RevocationsMalformed => "write the bundle again with 'vaultgrid ca bundle DIR --out FILE'",
-            RefusalCode.PolicyMalformed => "correct what the error names; docs/policies.md describes policies and rules",
+            RefusalCode.PolicyMalformed => "correct what the error names; docs/build/rules.md describes policies and rules",
             RefusalCode.PolicyPath => "'vaultgrid key show' lists the allowed paths; 'vaultgrid key policy --allow-path' requests others",
             RefusalCode.PolicyAlgorithm =>
                 "'vaultgrid key show' lists what the key may sign; 'vaultgrid key policy --algorithm' requests more",
-            RefusalCode.TransactionMalformed => "correct it in the program that made it; docs/signing.md lists the accepted forms",
+            RefusalCode.TransactionMalformed => "correct it in the program that made it; docs/more/keys.md lists the accepted forms",
             RefusalCode.PhaseRefused =>
-                "'vaultgrid node status' shows the phase; a held node needs its cluster's other nodes running, or an approved 'vaultgrid node restore' (docs/backup.md)",
-            RefusalCode.StoreTampered => "replace the node, or restore the CA directory from its backup (docs/backup.md)",
-            RefusalCode.StoreTruncated => "check that its volume is mounted; otherwise replace the node (docs/backup.md)",
+                "'vaultgrid node status' shows the phase; a held node needs its cluster's other nodes running, or an approved 'vaultgrid node restore' (docs/operate/recovery.md)",
+            RefusalCode.StoreTampered => "replace the node, or restore the CA directory from its backup (docs/operate/recovery.md)",
+            RefusalCode.StoreTruncated => "check that its volume is mounted; otherwise replace the node (docs/operate/recovery.md)",
             RefusalCode.StoreVersion =>
-                "start the enclave with the version and options that wrote the store; otherwise replace the node (docs/backup.md)",
+                "start the enclave with the version and options that wrote the store; otherwise replace the node (docs/operate/recovery.md)",
             RefusalCode.KeyUnknown =>
                 "check the name and the cluster with 'vaultgrid key list'; a deleted key doesn't come back, and a listed one that a new node lacks comes with 'vaultgrid cluster sync'",
             RefusalCode.KeyExists => "choose another name",
@@ -102,14 +102,15 @@ internal static class Hints
             RefusalCode.ClusterUnknown =>
                 "'vaultgrid grid status' lists the clusters; 'vaultgrid ca add-cluster' makes the CA of a new one",
             RefusalCode.JoinReplayed => "run 'vaultgrid cluster sync' again",
-            RefusalCode.JoinMismatch => "don't use the answer; if it happens again, treat the silo as compromised (docs/backup.md)",
+            RefusalCode.JoinMismatch =>
+                "don't use the answer; if it happens again, treat the silo as compromised (docs/operate/recovery.md)",
             RefusalCode.EnclaveFault =>
                 "suspect the relay or a silo if an answer was false; else read the enclave's log, and check its keys with 'vaultgrid cluster audit'",
             RefusalCode.AuditTooLong => "give a --message of at most 8 bytes",
             RefusalCode.AuditRate => "try again in a second",
             RefusalCode.ResourceUnknown => "check the name or path that the error shows",
             RefusalCode.PageInvalid => "start the listing again without --after",
-            RefusalCode.CallerRate => "slow down, or raise VaultGrid:Relay:Limits (docs/settings.md)",
+            RefusalCode.CallerRate => "slow down, or raise VaultGrid:Relay:Limits (docs/reference/settings.md)",
             RefusalCode.InputTimeout => "check the connection and send it again",
             RefusalCode.SessionUnknown => "execute the request again, which starts a new session",
             RefusalCode.SessionConflict => "execute the request again, which starts a new session",
@@ -119,15 +120,15 @@ internal static class Hints
                 "find the faulty node with 'vaultgrid threshold show', then have 'vaultgrid request new alarm-clear' approved",
             RefusalCode.SessionAborted => "start the nodes that the error names, and execute the request again",
             RefusalCode.AuditTampered =>
-                "keep all files, and compare with an earlier export: 'vaultgrid audit verify --export FILE' (docs/audit.md)",
-            RefusalCode.AuditTruncated => "bring the node's newest audit files back, or replace the node (docs/backup.md)",
+                "keep all files, and compare with an earlier export: 'vaultgrid audit verify --export FILE' (docs/operate/routine.md)",
+            RefusalCode.AuditTruncated => "bring the node's newest audit files back, or replace the node (docs/operate/recovery.md)",
             RefusalCode.AuditUnknown => "'vaultgrid audit list' shows the positions; removed entries are in your exports",
             RefusalCode.NodeUnattested => "compare 'vaultgrid node attest' with 'vaultgrid cluster membership'",
             RefusalCode.ChannelWaiting =>
                 "carry the message over and the answer back ('vaultgrid relay export'), then repeat the same command",
             RefusalCode.WitnessPending =>
                 "start the cluster's other nodes, then repeat the same command; if their certificates have expired, restart the enclaves and certify each again",
-            RefusalCode.KeyBroken => "replace the node (docs/backup.md); for a shared key, run 'vaultgrid hsm repair'",
+            RefusalCode.KeyBroken => "replace the node (docs/operate/recovery.md); for a shared key, run 'vaultgrid hsm repair'",
             RefusalCode.KeyLimit => "delete a key, or raise the limit with 'vaultgrid cluster assign --max-keys'",
             RefusalCode.ApprovalQuorum => "collect more approvals with 'vaultgrid approve' and try again; nothing was done",
             RefusalCode.ApprovalInvalid =>
@@ -141,7 +142,7 @@ internal static class Hints
             RefusalCode.PolicySuperseded => "the policy was changed since; make the request anew under the policy in force",
             RefusalCode.PolicyRules =>
                 "enclaves don't say which rule; 'vaultgrid policy test' does, with the key's policy ('vaultgrid key show --json') and the request, or the transaction",
-            RefusalCode.ChainUnavailable => "try again, and check the blockchain nodes that the message names (docs/chains.md)",
+            RefusalCode.ChainUnavailable => "try again, and check the blockchain nodes that the message names (docs/build/chains.md)",
             RefusalCode.ChainDisputed => "try again; if it stays so, a blockchain node lags or lies: replace it, or add another",
             RefusalCode.ChainMismatch => "check the chain's ChainId or Network, its blockchain nodes' Url and its tokens' Decimals",
             RefusalCode.ChainRefused =>
@@ -150,13 +151,13 @@ internal static class Hints
             RefusalCode.ChainProof => "don't trust the blockchain node that the message names: use another",
             RefusalCode.ChainFunds => "pay less, fund the account, sweep its deposits, or wait until its coins are confirmed",
             RefusalCode.ChainFee => "wait for lower fees, or raise the limit that the message names",
-            RefusalCode.ChainUnknown => "check the name against the chains and tokens in the settings (docs/chains.md)",
+            RefusalCode.ChainUnknown => "check the name against the chains and tokens in the settings (docs/build/chains.md)",
             RefusalCode.PolicyWaiting =>
                 "have it carried out again then: the approvals stay good until the request expires ('vaultgrid request show'); one that expires before has to be made anew, with a longer --expires",
             RefusalCode.KeyFrozen =>
                 "'vaultgrid key show' says who froze it and why; 'vaultgrid key unfreeze' writes the request to lift it",
             RefusalCode.ScreeningWaits => "check that the screener runs ('vaultgrid case list' shows what waits), then ask again",
-            RefusalCode.ScreeningHeld => "'vaultgrid wallet deposits' shows what is held; docs/screening.md has the ways out",
+            RefusalCode.ScreeningHeld => "'vaultgrid wallet deposits' shows what is held; docs/build/screening.md has the ways out",
             RefusalCode.ScreeningRefused => "settle it with whoever runs the screener; a new request is screened anew",
             RefusalCode.StateStale => "bring the cluster up to date with 'vaultgrid cluster sync', then try again",
             RefusalCode.StateConflict =>
@@ -174,7 +175,7 @@ internal static class Hints
                 "start what the error names as away; if nothing answered, check the address given by --grid, VAULTGRID_GRID or 'vaultgrid grid use'",
             RefusalCode.GridOverloaded or RefusalCode.EnclaveBusy => "try again in a moment",
             RefusalCode.NodeAdapter =>
-                "start the node's enclave with the adapter that is meant ('vaultgrid-enclave --help', docs/adapters.md); nothing was made",
+                "start the node's enclave with the adapter that is meant ('vaultgrid-enclave --help', docs/security/tees.md); nothing was made",
             RefusalCode.EnclaveDetached => "start the node's enclave, then 'vaultgrid cluster sync'",
             RefusalCode.FileMalformed => "give a file that 'vaultgrid encrypt' wrote, whole and from its first byte",
             RefusalCode.FileTampered => "nothing was written; fetch the file again from where it was stored, and compare its hash there",
@@ -188,7 +189,7 @@ internal static class Hints
                 "'vaultgrid wallet status ACCOUNT ID --out FILE' writes the transaction that waits; sign that with the account's key",
             RefusalCode.WalletLimit => "'vaultgrid wallet history ACCOUNT' shows which payments are under way",
             RefusalCode.CursorUnknown or RefusalCode.CursorExpired =>
-                "run 'vaultgrid events' without --after, skip the ids that you know, and compare your books with the listings (docs/events.md)",
+                "run 'vaultgrid events' without --after, skip the ids that you know, and compare your books with the listings (docs/build/events.md)",
             RefusalCode.WebhookConflict => "'vaultgrid webhook list' shows your webhooks; choose another name, or remove one",
             RefusalCode.WebhookSignature => "verify the body's exact bytes with the webhook's newest secret, and compare the clocks",
             RefusalCode.TrustSignature => "somebody changed the Trust, or signed another; compare hashes with 'vaultgrid trust show'",
@@ -223,12 +224,12 @@ internal static class Hints
             RefusalCode.DpkUnreachable => "check the address, and that 'vaultgrid dpk serve' or 'vaultgrid dpk manage' runs there",
             RefusalCode.GridUnverified =>
                 "don't act on what this grid shows; try again after 'vaultgrid cluster sync', and if it stays, suspect the relay or a silo, "
-                    + "unless your operator has rebuilt the cluster (docs/trust.md)",
+                    + "unless your operator has rebuilt the cluster (docs/build/backend.md)",
             RefusalCode.DomainUnknown => "give the Domain's file, or hand it to the grid with 'vaultgrid key restore'",
             RefusalCode.DomainUse => "'vaultgrid key show' says what its master keys are and which versions it holds",
             RefusalCode.CallMalformed or RefusalCode.CallInvalid => "sign the call anew with the key of --client-cert",
             RefusalCode.CallExpired =>
-                "compare this machine's clock with those of the nodes' hosts; if they agree, look for revocation lists dated ahead ('vaultgrid ca show DIR'), which move the enclaves' clocks forward for good (docs/calendar.md)",
+                "compare this machine's clock with those of the nodes' hosts; if they agree, look for revocation lists dated ahead ('vaultgrid ca show DIR'), which move the enclaves' clocks forward for good (docs/operate/routine.md)",
             RefusalCode.CallReplayed => "sign the call anew, and compare this machine's clock with those of the nodes' hosts",
             RefusalCode.CallDenied =>
                 "a key's policy names who uses it without people ('vaultgrid key show KEY'), and others have it approved ('vaultgrid key sign KEY --purpose …'); a Domain: ask for a certificate with the claim, 'vaultgrid ca issue DIR client NAME --claim ID=…'",

@@ -3,7 +3,7 @@ using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Cli.Trusts;
 
-/// <summary>Documents of Trusts and Domains as files: one line of JSON each (docs/formats.md).</summary>
+/// <summary>Documents of Trusts and Domains as files: one line of JSON each (docs/reference/formats.md).</summary>
 internal static class TrustFile
 {
     public const string TrustKind = "trust",

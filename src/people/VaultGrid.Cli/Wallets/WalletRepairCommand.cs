@@ -52,7 +52,7 @@ internal sealed class WalletRepairCommand()
         if (!isDone)
             return report
                 .Line("other accounts go on, and so do these once you have mended what is lacking")
-                .Line("if that is lost for good, read docs/restored.md, and only then give --accept-lacks");
+                .Line("if that is lost for good, read docs/operate/recovery.md, and only then give --accept-lacks");
         return report.Line(OutcomeOf(repair)).Line("orders that were never sent are in no ledger: after a restore, repeat them");
     }
 

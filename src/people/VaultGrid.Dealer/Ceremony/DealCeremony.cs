@@ -151,7 +151,7 @@ public static class DealCeremony
         return new DealtKey(drawn.Statement, new DealPackage(order.FirstPolicy.ToUtf8(), manifest, wraps));
     }
 
-    // T behind its length, then P (docs/formats.md, "Dealt keys").
+    // T behind its length, then P (docs/reference/formats.md, "Dealt keys").
     private static byte[] Wrap(WrapKeyStatement wrapKey, Hash256 manifest, ShareSet set, PaillierPrivateKey paillier)
     {
         using var shares = set.Export();

@@ -4,7 +4,7 @@ namespace VaultGrid.Dealing;
 
 /// <summary>
 /// One administrator's pieces of a key's backups, on their way to the person who recovers it, and sealed to that person's key
-/// (docs/formats.md, "Backups").
+/// (docs/reference/formats.md, "Backups").
 /// </summary>
 /// <param name="Recipient">SHA-256 of that key's SubjectPublicKeyInfo.</param>
 /// <param name="Pieces">One for each backup.</param>

@@ -1,6 +1,6 @@
 namespace VaultGrid.Dealing;
 
-/// <summary>Puts a key together from its backups, with no grid and no CA (docs/recover.md).</summary>
+/// <summary>Puts a key together from its backups, with no grid and no CA (docs/operate/recovery.md).</summary>
 public static class KeyRecovery
 {
     /// <summary>Finds what can be known to be missing before anybody brings a key: <c>input.malformed</c> for too few shares.</summary>

@@ -2,7 +2,7 @@ using System.Text;
 
 namespace VaultGrid.Dealing;
 
-/// <summary>The attestation that comes to a dealer with a wrap key (docs/membership.md, "Dealers and backups").</summary>
+/// <summary>The attestation that comes to a dealer with a wrap key (docs/security/tees.md, "Dealers and backups").</summary>
 public static class WrapKeyEvidence
 {
     /// <summary>How far its time may be from the dealer's: a wrap key is carried to another machine by hand.</summary>

@@ -1,4 +1,4 @@
-// What the user may ask for, by their own grants (docs/rights.md). The grid decides; this only keeps hopeless buttons away.
+// What the user may ask for, by their own grants (docs/reference/rights.md). The grid decides; this only keeps hopeless buttons away.
 
 const GRANT = /^grant (?<actions>\S+) to \S+ on (?<scope>.+)$/;
 

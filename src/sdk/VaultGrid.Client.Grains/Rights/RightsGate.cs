@@ -3,7 +3,7 @@ using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Client.Grains;
 
-/// <summary>Gives callers from outside the grid as far as its rights let them (docs/rights.md). One for a process.</summary>
+/// <summary>Gives callers from outside the grid as far as its rights let them (docs/reference/rights.md). One for a process.</summary>
 /// <param name="grains">The grain engine.</param>
 /// <param name="time">Measures how old copies are.</param>
 public sealed class RightsGate(IGrainFactory grains, TimeProvider time)

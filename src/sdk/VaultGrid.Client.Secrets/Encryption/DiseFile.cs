@@ -7,7 +7,7 @@ namespace VaultGrid.Client.Secrets;
 /// <summary>
 /// Byte strings of any length under a DiSE key. Short ones are encrypted directly; longer ones as an envelope in constant memory: a fresh
 /// file key under DiSE, and the payload in chunks under it. Format: <c>"VaultGrid/dise/1" ‖ form (1: direct, 2: envelope) ‖ u32 length ‖
-/// ciphertext of DiSE ‖ payload (form 2: header and chunks of docs/formats.md)</c>.
+/// ciphertext of DiSE ‖ payload (form 2: header and chunks of docs/reference/formats.md)</c>.
 /// </summary>
 public static class DiseFile
 {

@@ -2,7 +2,7 @@ using static VaultGrid.Client.PaymentStates;
 
 namespace VaultGrid.Client.Testing;
 
-// How payments go from state to state (docs/wallet.md, "States").
+// How payments go from state to state (docs/build/payments.md, "States").
 internal sealed partial class MemoryPayments
 {
     /// <summary>The first nonce that no payment has, but for one that a filler only waits with.</summary>

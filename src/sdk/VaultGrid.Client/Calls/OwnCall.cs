@@ -13,8 +13,8 @@ public static class OwnCall
     });
 
     /// <summary>
-    /// A call to sign a document, where the rules of the key's policy have a permit for this client (docs/policies.md). It is filed like a
-    /// request that needs no approvals:
+    /// A call to sign a document, where the rules of the key's policy have a permit for this client (docs/build/rules.md). It is filed like
+    /// a request that needs no approvals:
     /// <c>grid.ExecuteApprovedAsync(call, [])</c>, within <see cref="CallBody.LongestLife"/>. The same call again answers the same, and
     /// costs nothing of any limit.
     /// </summary>

@@ -1,6 +1,6 @@
 namespace VaultGrid.Client;
 
-/// <summary>A caller's signed call (docs/domains.md).</summary>
+/// <summary>A caller's signed call (docs/more/domains.md).</summary>
 /// <param name="Body">The bytes that were signed.</param>
 /// <param name="Certificate">The caller's certificate of the client role, DER.</param>
 /// <param name="Signature">Over <c>"VaultGrid/v1/call" ‖ 0x00 ‖ body</c>.</param>

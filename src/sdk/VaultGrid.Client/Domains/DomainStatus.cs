@@ -38,7 +38,7 @@ public sealed record DomainStatus
     /// <summary>True where the grid serves it no more.</summary>
     public required bool Retired { get; init; }
 
-    /// <summary>The document (docs/domains.md); left out in listings.</summary>
+    /// <summary>The document (docs/more/domains.md); left out in listings.</summary>
     public ReadOnlyMemory<byte>? Document { get; init; }
 }
 

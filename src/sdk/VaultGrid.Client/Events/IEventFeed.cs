@@ -1,7 +1,8 @@
 namespace VaultGrid.Client;
 
 /// <summary>
-/// The grid's events in one order, as far as the caller may see them (docs/events.md). <see cref="EventFollowing"/> reads on by itself.
+/// The grid's events in one order, as far as the caller may see them (docs/build/events.md). <see cref="EventFollowing"/> reads on by
+/// itself.
 /// </summary>
 public interface IEventFeed
 {

@@ -3,7 +3,7 @@ using VaultGrid.Model.Rules;
 namespace VaultGrid.Client;
 
 /// <summary>
-/// Writes a key's next policy for a change of payees or prices (docs/policies.md). It keeps open requests, and is the document of a
+/// Writes a key's next policy for a change of payees or prices (docs/build/rules.md). It keeps open requests, and is the document of a
 /// <see cref="ChangePolicyRequest"/>.
 /// </summary>
 public static class RoutineChanges

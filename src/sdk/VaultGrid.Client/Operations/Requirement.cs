@@ -2,7 +2,7 @@ using VaultGrid.Model.Rights;
 
 namespace VaultGrid.Client.Operations;
 
-/// <summary>The rights that one call needs (docs/rights.md). VaultGrid.Client.Grains checks them.</summary>
+/// <summary>The rights that one call needs (docs/reference/rights.md). VaultGrid.Client.Grains checks them.</summary>
 internal abstract record Requirement
 {
     private Requirement() { }

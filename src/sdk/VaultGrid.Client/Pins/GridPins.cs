@@ -1,7 +1,7 @@
 namespace VaultGrid.Client;
 
 /// <summary>
-/// A client's pins, in a file or in memory (docs/trust.md). Safe from any thread, and several processes may use one file.
+/// A client's pins, in a file or in memory (docs/build/backend.md). Safe from any thread, and several processes may use one file.
 /// </summary>
 /// <remarks>A file that can't be written still verifies. Newer pins then last as long as this object.</remarks>
 public sealed class GridPins

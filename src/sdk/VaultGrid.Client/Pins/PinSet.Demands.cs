@@ -2,7 +2,7 @@ using VaultGrid.Model.Tee;
 
 namespace VaultGrid.Client;
 
-/// <content>What a client demands of the enclaves that it believes and gives secrets to (docs/membership.md).</content>
+/// <content>What a client demands of the enclaves that it believes and gives secrets to (docs/security/tees.md).</content>
 public sealed partial record PinSet
 {
     internal const string OwnDemand = "the pins";

@@ -1,6 +1,6 @@
 namespace VaultGrid.Client;
 
-// Screening of payments and deposits (docs/screening.md).
+// Screening of payments and deposits (docs/build/screening.md).
 public partial interface IWallet
 {
     /// <summary>A key's screenings in one state by page, oldest first. A <see cref="Screener"/> follows them and answers.</summary>

@@ -1,7 +1,7 @@
 namespace VaultGrid.Client;
 
 /// <summary>
-/// Follows what waits for this client's verdict on one key, and signs what a function of yours answers (docs/screening.md). It checks
+/// Follows what waits for this client's verdict on one key, and signs what a function of yours answers (docs/build/screening.md). It checks
 /// sweeps by itself. Several may run at once, with one <see cref="BookDirectory"/>.
 /// </summary>
 public sealed class Screener

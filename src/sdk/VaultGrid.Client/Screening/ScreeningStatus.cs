@@ -15,7 +15,7 @@ public sealed record ScreeningStatus
     /// <summary>The clients who must clear it, by name.</summary>
     public required IReadOnlyList<string> Screeners { get; init; }
 
-    /// <summary>What a verdict signs (docs/formats.md, "Screening").</summary>
+    /// <summary>What a verdict signs (docs/reference/formats.md, "Screening").</summary>
     public required ReadOnlyMemory<byte> Sheet { get; init; }
 
     /// <summary>What it does, in plain words.</summary>

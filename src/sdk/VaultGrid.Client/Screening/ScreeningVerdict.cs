@@ -18,7 +18,9 @@ public sealed record ScreeningVerdict
     /// <summary>The signer's certificate, DER.</summary>
     public required ReadOnlyMemory<byte> Certificate { get; init; }
 
-    /// <summary>ECDSA P-256/SHA-256 (DER) or RSA-PSS/SHA-256, over the verdict's statement (docs/formats.md, "Screening").</summary>
+    /// <summary>
+    /// ECDSA P-256/SHA-256 (DER) or RSA-PSS/SHA-256, over the verdict's statement (docs/reference/formats.md, "Screening").
+    /// </summary>
     public required ReadOnlyMemory<byte> Signature { get; init; }
 
     /// <summary>In answers: who gave it, as in <c>client/screen</c>.</summary>

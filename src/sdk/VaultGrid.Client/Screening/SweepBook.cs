@@ -6,7 +6,7 @@ namespace VaultGrid.Client;
 
 /// <summary>
 /// What was cleared at each address, and what a screener has let leave it, so that an old clearance moves no new deposit. Each asset of
-/// an address has a page (docs/formats.md, "Screening"). Any thread may call.
+/// an address has a page (docs/reference/formats.md, "Screening"). Any thread may call.
 /// </summary>
 /// <param name="directory">Has a file for each page; null for a book in memory.</param>
 internal sealed class SweepBook(string? directory)

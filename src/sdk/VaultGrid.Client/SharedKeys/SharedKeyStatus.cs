@@ -58,7 +58,7 @@ public sealed record SharedKeyStatus
     /// </summary>
     public IReadOnlyList<Blame>? Blamed { get; init; }
 
-    /// <summary>True if the key existed before it was shared (docs/moving.md). Null for every other.</summary>
+    /// <summary>True if the key existed before it was shared (docs/more/keys.md). Null for every other.</summary>
     public bool? Imported { get; init; }
 
     /// <summary>The ceremony that has to end before another refresh or resharing can. Left out where there is none.</summary>

@@ -3,8 +3,8 @@ using VaultGrid.Client.Operations;
 namespace VaultGrid.Client;
 
 /// <summary>
-/// The sites that a client may ask (docs/sites.md), and the one place where an operation is tried at one after another. Shared keys use
-/// it by themselves. Safe from any thread.
+/// The sites that a client may ask (docs/more/sites.md), and the one place where an operation is tried at one after another. Shared keys
+/// use it by themselves. Safe from any thread.
 /// </summary>
 public sealed class GridSites
 {

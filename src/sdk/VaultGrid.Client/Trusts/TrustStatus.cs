@@ -45,6 +45,6 @@ public sealed record TrustStatus
     /// <summary>When it was sealed.</summary>
     public DateTimeOffset? Sealed { get; init; }
 
-    /// <summary>The document, with the signatures gathered so far (docs/domains.md); left out in listings.</summary>
+    /// <summary>The document, with the signatures gathered so far (docs/more/domains.md); left out in listings.</summary>
     public ReadOnlyMemory<byte>? Document { get; init; }
 }

@@ -25,7 +25,7 @@ public sealed partial class GridVerifier
 
         // Each run asks under a new nonce, so repeating it, as this refusal advises, would never end.
         if (refusal.Code == RefusalCode.ChannelWaiting)
-            return Unverified.Because("only a fresh statement can name the signer, and none crosses an air gap: see docs/air-gap.md");
+            return Unverified.Because("only a fresh statement can name the signer, and none crosses an air gap: see docs/more/air-gaps.md");
         if (!KeyOf(await StateAsync(key, null, clusters, _ => null, cancellationToken).ConfigureAwait(false)).Is(out var stated, out _))
             return refusal.Code == RefusalCode.GridUnverified
                 ? await UnknownKeyAsync(key, clusters, cancellationToken).ConfigureAwait(false) ?? refusal

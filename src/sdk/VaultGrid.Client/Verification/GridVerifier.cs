@@ -1,7 +1,7 @@
 namespace VaultGrid.Client;
 
 /// <summary>
-/// Verifies a grid's answers against a client's pins (docs/trust.md). It follows the administrators' approvals to the devices of a
+/// Verifies a grid's answers against a client's pins (docs/build/backend.md). It follows the administrators' approvals to the devices of a
 /// cluster, and has those sign their state with a fresh nonce. Safe from any thread.
 /// </summary>
 /// <remarks>

@@ -3,7 +3,7 @@ using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Client;
 
-/// <summary>Asks an enclave for a fresh attestation (docs/membership.md).</summary>
+/// <summary>Asks an enclave for a fresh attestation (docs/security/tees.md).</summary>
 public static class NodeAttestation
 {
     /// <summary>An attestation that a known device signed just now. Its evidence is still to be judged by a demand.</summary>

@@ -1,6 +1,6 @@
 namespace VaultGrid.Client;
 
-// Sweeps of deposits (docs/sweeps.md).
+// Sweeps of deposits (docs/build/deposits.md).
 public partial interface IWallet
 {
     /// <summary>

@@ -4,9 +4,9 @@ using VaultGrid.Model.Rules;
 namespace VaultGrid.Client;
 
 /// <summary>
-/// Pays from one account without people, where the rules of its key have a permit for the caller (docs/policies.md). The wallet builds each
-/// transaction; it is compared with the order here, signed by the caller's own call, and handed back. Thread-safe; it knows the tokens and
-/// screeners that the policy had when it was opened, and needn't be opened again for new payees or prices.
+/// Pays from one account without people, where the rules of its key have a permit for the caller (docs/build/rules.md). The wallet builds
+/// each transaction; it is compared with the order here, signed by the caller's own call, and handed back. Thread-safe; it knows the tokens
+/// and screeners that the policy had when it was opened, and needn't be opened again for new payees or prices.
 /// </summary>
 public sealed class OwnCallPayer
 {

@@ -1,6 +1,6 @@
 namespace VaultGrid.Client;
 
-/// <summary>Which of an account's final deposits are swept, and where to (docs/sweeps.md).</summary>
+/// <summary>Which of an account's final deposits are swept, and where to (docs/build/deposits.md).</summary>
 public sealed record SweepOrder
 {
     /// <summary>The whole address that gets them on an EVM chain. Left out, it is the account's own.</summary>

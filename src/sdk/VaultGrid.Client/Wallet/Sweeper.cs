@@ -1,9 +1,9 @@
 namespace VaultGrid.Client;
 
 /// <summary>
-/// Sweeps an account's final deposits, where the rules of its key have permits for the caller (docs/sweeps.md). The wallet builds, sends
-/// and follows each transaction. It is signed here, by the caller's own call, if it goes from a deposit address to the order's payee, or
-/// from the gas account to a deposit address. Thread-safe; it knows the tokens and the screener that the policy had when it was opened.
+/// Sweeps an account's final deposits, where the rules of its key have permits for the caller (docs/build/deposits.md). The wallet builds,
+/// sends and follows each transaction. It is signed here, by the caller's own call, if it goes from a deposit address to the order's payee,
+/// or from the gas account to a deposit address. Thread-safe; it knows the tokens and the screener that the policy had when it was opened.
 /// </summary>
 public sealed class Sweeper
 {

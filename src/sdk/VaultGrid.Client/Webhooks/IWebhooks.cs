@@ -1,8 +1,8 @@
 namespace VaultGrid.Client;
 
 /// <summary>
-/// Endpoints to which the grid posts its events, by the Standard Webhooks specification (docs/events.md). A webhook belongs to the caller
-/// who added it, and gets the events that this caller may see. Receivers check deliveries with <see cref="WebhookVerifier"/>.
+/// Endpoints to which the grid posts its events, by the Standard Webhooks specification (docs/build/events.md). A webhook belongs to the
+/// caller who added it, and gets the events that this caller may see. Receivers check deliveries with <see cref="WebhookVerifier"/>.
 /// </summary>
 public interface IWebhooks
 {

@@ -11,7 +11,7 @@ const passing = new Set([
     'chain.disputed',
 ]);
 
-/** A refusal, by the grid or by this package's own checks. Its `code` is stable (docs/codes.md). */
+/** A refusal, by the grid or by this package's own checks. Its `code` is stable (docs/reference/codes.md). */
 export class VaultGridError extends Error {
     override readonly name = 'VaultGridError';
 

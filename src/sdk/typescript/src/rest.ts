@@ -18,7 +18,7 @@ export function route(parts: TemplateStringsArray, ...ids: string[]): string {
     return String.raw(parts, ...ids);
 }
 
-/** The REST interface (docs/rest.md). Calls are repeated while the grid is busy or away, so each must be idempotent. */
+/** The REST interface (docs/reference/rest.md). Calls are repeated while the grid is busy or away, so each must be idempotent. */
 export class Rest {
     private relay: Relay;
     private refreshed?: { at: number; done: Promise<void> };

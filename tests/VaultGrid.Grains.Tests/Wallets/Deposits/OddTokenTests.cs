@@ -6,7 +6,7 @@ using VaultGrid.Model.Rules;
 
 namespace VaultGrid.Grains.Tests.Wallets;
 
-/// <summary>Tokens whose balances differ from their events. A deposit is the event's amount (docs/deposits.md).</summary>
+/// <summary>Tokens whose balances differ from their events. A deposit is the event's amount (docs/build/deposits.md).</summary>
 public sealed class OddTokenTests(WalletSite site) : DepositTests(site)
 {
     private const string TransferTopic = "ddf252ad1be2c89b69c2b068fc378daa952ba7f163c4a11628f55a4df523b3ef";

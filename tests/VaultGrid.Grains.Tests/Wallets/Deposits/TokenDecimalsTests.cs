@@ -4,7 +4,7 @@ using static VaultGrid.Client.DepositStates;
 
 namespace VaultGrid.Grains.Tests.Wallets;
 
-/// <summary>A token's deposits are held until its declared decimals are those of its contract (docs/deposits.md).</summary>
+/// <summary>A token's deposits are held until its declared decimals are those of its contract (docs/build/deposits.md).</summary>
 public sealed class TokenDecimalsTests(WalletSite site) : DepositTests(site)
 {
     private const string DecimalsCall = "0x313ce567";

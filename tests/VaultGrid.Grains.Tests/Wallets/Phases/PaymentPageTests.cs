@@ -3,7 +3,7 @@ using VaultGrid.Grains.Wallets;
 
 namespace VaultGrid.Grains.Tests.Wallets;
 
-/// <summary>Holds docs/architecture.md, "A payment", against the code.</summary>
+/// <summary>Holds src/README.md, "A payment", against the code.</summary>
 public sealed class PaymentPageTests
 {
     private static readonly string Docs = Repository.PathOf("docs");

@@ -5,7 +5,7 @@ using VaultGrid.Model.Rules;
 
 namespace VaultGrid.Model.Tests.Policies.Rules;
 
-/// <summary>The policy of docs/policies.md, whose three permits run most treasuries, and signatures to try it with.</summary>
+/// <summary>The policy of docs/build/rules.md, whose three permits run most treasuries, and signatures to try it with.</summary>
 internal static class Treasury
 {
     public const string Client = "0x52908400098527886E0F7030069857D2E4169EE7",

@@ -1,6 +1,6 @@
 namespace VaultGrid.Agent.Ethereum;
 
-/// <summary>Ethereum's JSON-RPC in front of the agent's keys (docs/json-rpc.md).</summary>
+/// <summary>Ethereum's JSON-RPC in front of the agent's keys (docs/more/agent.md).</summary>
 public static class EthereumFrontEnd
 {
     // Six blobs in hex, with their proofs.

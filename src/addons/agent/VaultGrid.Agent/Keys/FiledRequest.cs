@@ -2,7 +2,7 @@ using VaultGrid.Model.Wire;
 
 namespace VaultGrid.Agent;
 
-/// <summary>A request that the agent filed, as its state directory keeps it (docs/formats.md, "Filed request").</summary>
+/// <summary>A request that the agent filed, as its state directory keeps it (docs/reference/formats.md, "Filed request").</summary>
 /// <param name="Key">The key's <see cref="AgentKey.Id"/>.</param>
 /// <param name="Policy">The number of the policy that the request names.</param>
 /// <param name="Expires">When the request expires.</param>

@@ -2,7 +2,9 @@ using VaultGrid.Model.Wire;
 
 namespace VaultGrid.Agent;
 
-/// <summary>The ids of key pairs (docs/formats.md, "KMS blob"). Every agent computes the same, and nobody can choose one.</summary>
+/// <summary>
+/// The ids of key pairs (docs/reference/formats.md, "KMS blob"). Every agent computes the same, and nobody can choose one.
+/// </summary>
 internal static class KeyIds
 {
     /// <summary>A reference to a key with all its pairs.</summary>

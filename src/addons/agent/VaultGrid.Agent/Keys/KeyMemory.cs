@@ -4,8 +4,8 @@ using System.Text.Json.Nodes;
 namespace VaultGrid.Agent;
 
 /// <summary>
-/// Which pair of a key each of its names has meant (docs/formats.md, "The agent's key pairs"). The first choice stays, whatever paths
-/// and master keys the key gains or loses. Safe from any thread.
+/// Which pair of a key each of its names has meant (docs/reference/formats.md, "The agent's key pairs"). The first choice stays, whatever
+/// paths and master keys the key gains or loses. Safe from any thread.
 /// </summary>
 internal sealed class KeyMemory
 {

@@ -5,7 +5,9 @@ using Microsoft.AspNetCore.Http;
 
 namespace VaultGrid.Agent.Kms;
 
-/// <summary>The API of AWS KMS over the agent's keys (docs/kms.md): authenticates a request, and hands it to its operation.</summary>
+/// <summary>
+/// The API of AWS KMS over the agent's keys (docs/more/agent.md): authenticates a request, and hands it to its operation.
+/// </summary>
 public sealed class KmsFrontEnd
 {
     // The longest blob in base64, and a generous encryption context.

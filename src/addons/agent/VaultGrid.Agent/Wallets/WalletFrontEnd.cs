@@ -4,7 +4,7 @@ using VaultGrid.Client.Operations;
 
 namespace VaultGrid.Agent.Wallets;
 
-/// <summary>The wallet's REST, with the checks and signatures that only a client can make (docs/agent.md).</summary>
+/// <summary>The wallet's REST, with the checks and signatures that only a client can make (docs/more/agent.md).</summary>
 public static class WalletFrontEnd
 {
     // What a backend needs. Answers about keys and signatures would pass unverified, so those routes are left out.

@@ -9,7 +9,7 @@ internal sealed record ShownAccount(KeyId Name, PublicKey Key);
 /// <summary>A PC's wish for a signature.</summary>
 internal sealed record PluggedSigning(PublicKey Key, SigningAlgorithm Algorithm, byte[] Content);
 
-/// <summary>What a PC and a device that is plugged into it say to each other (docs/formats.md, "A device and its PC").</summary>
+/// <summary>What a PC and a device that is plugged into it say to each other (docs/reference/formats.md, "A device and its PC").</summary>
 internal static class PluggedMessages
 {
     public const int AccountLimit = 64;

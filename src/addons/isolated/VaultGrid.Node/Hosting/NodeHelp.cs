@@ -27,7 +27,7 @@ internal static class NodeHelp
           audit     verify and print the audit log, while the switch is stopped
             --from N               begin with entry N (1)
             --folder DIR           a part of the log that was set aside or moved away
-          restore   go on from a backup of DIR/inner, or without the lost guard; read docs/remote-restore.md first
+          restore   go on from a backup of DIR/inner, or without the lost guard; read docs/more/isolated-nodes.md first
                     options of init replace the stored ones, such as a path that is another on a new machine
           repair    make the card, the outer part's key and DIR/shared anew where they are lost or damaged
             --name NAME            for a card that is lost (the directory's name)
@@ -35,7 +35,7 @@ internal static class NodeHelp
 
           --every SECONDS   switch, outer: how long work is gathered unless the mailbox fills (2; at most 3600)
           --mailbox FILE    switch, outer, inner, status: the shared memory (DIR/shared/mailbox)
-          --gpio DIR        switch, outer, inner, status: links to a board's lines (docs/remote-board.md)
+          --gpio DIR        switch, outer, inner, status: links to a board's lines (docs/more/isolated-nodes.md)
           --json            init, add, status, restore, repair: one JSON document; audit: one for each entry
 
         Exit codes: 0 done, 1 refused, 2 usage, 3 fault.

@@ -133,7 +133,7 @@ internal sealed class SealedFile : IDisposable
             ? null
             : new Refusal(
                 RefusalCode.StoreVersion,
-                $"the store has version {_header.Version}, its guard {guarded}: an older store would use one-time keys again (docs/remote-restore.md)"
+                $"the store has version {_header.Version}, its guard {guarded}: an older store would use one-time keys again (docs/more/isolated-nodes.md)"
             );
     }
 

@@ -22,7 +22,7 @@ public static class PlatformCommands
     private static readonly Option<bool> Json = new("--json") { Description = "Print one JSON document" };
 
     public static Command Group() =>
-        new("platform", "Carry users' sealed instructions to isolated nodes, and account for them (docs/remote.md).")
+        new("platform", "Carry users' sealed instructions to isolated nodes, and account for them (docs/more/isolated-nodes.md).")
         {
             Init(),
             Add(),

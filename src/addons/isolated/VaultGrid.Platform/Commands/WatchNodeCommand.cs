@@ -14,7 +14,10 @@ public static class WatchNodeCommand
             HelpName = "FILE",
             Required = true,
         };
-        var command = new Command("watch-node", "Serve the health and metrics of an isolated node on this machine (docs/monitoring.md).")
+        var command = new Command(
+            "watch-node",
+            "Serve the health and metrics of an isolated node on this machine (docs/operate/monitoring.md)."
+        )
         {
             report,
         };

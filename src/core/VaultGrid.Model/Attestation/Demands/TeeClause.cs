@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 
 namespace VaultGrid.Model.Tee;
 
-/// <summary>One clause of a <see cref="TeeDemand"/>, written <c>KIND:NAME=VALUE</c> (docs/membership.md, "Clauses").</summary>
+/// <summary>One clause of a <see cref="TeeDemand"/>, written <c>KIND:NAME=VALUE</c> (docs/security/tees.md, "Clauses").</summary>
 internal sealed partial record TeeClause(TeeKind Kind, string Name, string Value)
 {
     public const string Measurement = "measurement";

@@ -4,7 +4,7 @@ using VaultGrid.Model.Certificates;
 namespace VaultGrid.Model.Tee;
 
 /// <summary>
-/// What may hold keys: code in a TEE, on which firmware and on which machines (docs/membership.md). Equal by content.
+/// What may hold keys: code in a TEE, on which firmware and on which machines (docs/security/tees.md). Equal by content.
 /// </summary>
 public sealed class TeeDemand : IEquatable<TeeDemand>
 {

@@ -3,7 +3,9 @@ using VaultGrid.Model.Wire;
 
 namespace VaultGrid.Model.Solana;
 
-/// <summary>What <c>solana-transaction</c> signs: a transaction, and what its bytes don't tell (docs/formats.md, "Solana").</summary>
+/// <summary>
+/// What <c>solana-transaction</c> signs: a transaction, and what its bytes don't tell (docs/reference/formats.md, "Solana").
+/// </summary>
 /// <param name="Transaction">A message, or a whole transaction. Signatures that it has already are kept.</param>
 public sealed record SolanaDocument(ReadOnlyMemory<byte> Transaction)
 {

@@ -145,7 +145,7 @@ internal static class CeremonyTurn
             return null;
         return new Refusal(
             RefusalCode.StateConflict,
-            "the holders are bound by a ceremony that can't end: a new restore of the key frees them (docs/hsm.md)"
+            "the holders are bound by a ceremony that can't end: a new restore of the key frees them (docs/more/keys.md)"
         );
     }
 

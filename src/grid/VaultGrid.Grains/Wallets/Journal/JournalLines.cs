@@ -5,7 +5,7 @@ using static System.FormattableString;
 
 namespace VaultGrid.Grains.Wallets;
 
-/// <summary>Notes as entries of an audit log (docs/formats.md, "The wallet's journal"). Pure.</summary>
+/// <summary>Notes as entries of an audit log (docs/reference/formats.md, "The wallet's journal"). Pure.</summary>
 internal static class JournalLines
 {
     private const string Account = "wallet.account",

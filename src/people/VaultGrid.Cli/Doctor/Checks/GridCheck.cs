@@ -20,7 +20,7 @@ internal static class GridCheck
             "unreachable" => Finding.Warning(
                 $"site {other.Name}",
                 $"unreachable: {other.Problem}",
-                "tell its operators: its holders count among the f until it is back (docs/sites.md)"
+                "tell its operators: its holders count among the f until it is back (docs/more/sites.md)"
             ),
             _ => Finding.Unchecked($"site {other.Name}", "not asked yet", "try again in a minute"),
         };

@@ -26,7 +26,7 @@ internal static class KeyCheck
             ? Finding.Warning(
                 subject,
                 $"frozen: {string.Join("; ", freezes.Select(KnownFreezes.Describe))}",
-                "once the cause is mended, have the quorum approve 'vaultgrid key unfreeze' (docs/disasters.md)"
+                "once the cause is mended, have the quorum approve 'vaultgrid key unfreeze' (docs/operate/emergencies.md)"
             )
             : null;
 
@@ -54,7 +54,7 @@ internal static class KeyCheck
 
     private static IEnumerable<Finding> Shares(SiteSurvey site, SharedKeyStatus key)
     {
-        const string WayOut = "start the holders that are silent, and run 'vaultgrid hsm repair' for the others (docs/hsm.md)";
+        const string WayOut = "start the holders that are silent, and run 'vaultgrid hsm repair' for the others (docs/more/keys.md)";
         var subject = SiteSurvey.NameOf(key);
         var lacking = key.Holders.Where(holder => holder.State != "held").Select(holder => $"{holder.Node} is {holder.State}").ToList();
         if (lacking is [])
@@ -67,13 +67,13 @@ internal static class KeyCheck
         if (key.Binding is { } binding)
             yield return Bound(subject, binding);
         else if (key.IsRefreshDue)
-            yield return Finding.Warning(subject, "its policy's refresh is due", "run 'vaultgrid hsm refresh' (docs/hsm.md)");
+            yield return Finding.Warning(subject, "its policy's refresh is due", "run 'vaultgrid hsm refresh' (docs/more/keys.md)");
     }
 
     private static Finding Bound(string subject, BindingStatus binding)
     {
         var cause = BindingText.Cause(binding);
-        var wayOut = $"{BindingText.WayOut(binding)} (docs/hsm.md)";
+        var wayOut = $"{BindingText.WayOut(binding)} (docs/more/keys.md)";
         return binding.CanEnd ? Finding.Warning(subject, cause, wayOut) : Finding.Failed(subject, cause, wayOut);
     }
 
@@ -83,6 +83,6 @@ internal static class KeyCheck
             : Finding.Warning(
                 subject,
                 $"{lineage.Behind} Domains are under an older Trust",
-                "run 'vaultgrid trust rewrap' (docs/domains.md)"
+                "run 'vaultgrid trust rewrap' (docs/more/domains.md)"
             );
 }

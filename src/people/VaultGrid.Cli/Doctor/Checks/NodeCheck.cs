@@ -27,7 +27,11 @@ internal static class NodeCheck
     private static IEnumerable<Finding> Gaps(ClusterSurvey cluster, ClusterStatus status)
     {
         if (status.Membership is not null && !status.Nodes.Any(node => node.Phase == "member"))
-            yield return Finding.Failed(cluster.Name, "no node serves", "start its enclaves; if all are lost, rebuild it (docs/backup.md)");
+            yield return Finding.Failed(
+                cluster.Name,
+                "no node serves",
+                "start its enclaves; if all are lost, rebuild it (docs/operate/recovery.md)"
+            );
         foreach (var member in cluster.Members.Value.Except(status.Nodes.Select(node => node.Node)))
             yield return Finding.Warning($"node {member}", "a member, but attached to no silo", Start);
     }

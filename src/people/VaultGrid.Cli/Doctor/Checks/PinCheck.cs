@@ -25,7 +25,11 @@ internal static class PinCheck
         Finding Lineage(string subject, ChainStatus lineage) =>
             pins.Chains.FirstOrDefault(pin => pin.Chain == lineage.Chain) switch
             {
-                null => Finding.Warning(subject, "not pinned", "pin its first Trust with 'vaultgrid pins add --trust' (docs/domains.md)"),
+                null => Finding.Warning(
+                    subject,
+                    "not pinned",
+                    "pin its first Trust with 'vaultgrid pins add --trust' (docs/more/domains.md)"
+                ),
                 var pin when pin.First == lineage.First => Finding.Ok(subject, Agrees),
                 _ => Finding.Failed(subject, "another first Trust than the pinned one", Hints.For(RefusalCode.GridUnverified.Name())!),
             };
@@ -43,7 +47,7 @@ internal static class PinCheck
                 "have 'vaultgrid cluster pin' approved"
             ),
             { Records.Refusal: { } refusal } => Finding.Unchecked(cluster.Name, refusal),
-            _ => Finding.Unchecked(cluster.Name, "no members yet", "form it with 'vaultgrid cluster create' (docs/first-day.md)"),
+            _ => Finding.Unchecked(cluster.Name, "no members yet", "form it with 'vaultgrid cluster create' (docs/operate/first-day.md)"),
         };
 
     private static async Task<IEnumerable<Finding>> ClusterAsync(SiteSurvey site, ClusterSurvey cluster, ClusterPins pinned)
@@ -103,7 +107,7 @@ internal static class PinCheck
 
     private static Finding Unlisted(string subject, KeyPin pin, bool isCalledDeleted)
     {
-        const string Restore = "restore it if it is lost (docs/backup.md)";
+        const string Restore = "restore it if it is lost (docs/operate/recovery.md)";
         const string Forget = "if you know it to be gone, run 'vaultgrid pins forget --key-hash'";
         if (isCalledDeleted)
             return Finding.Warning(subject, "pinned, but the grid calls it deleted", Forget);

@@ -24,7 +24,7 @@ internal static class WalletCheck
 
     private static IEnumerable<Finding> HeldOrdersOf(WalletAccountStatus account) =>
         account.StrangerAlarm is { } why
-            ? [Finding.Failed($"account {account.Name}", why, $"see 'vaultgrid wallet strangers {account.Name}' (docs/strangers.md)")]
+            ? [Finding.Failed($"account {account.Name}", why, $"see 'vaultgrid wallet strangers {account.Name}' (docs/build/payments.md)")]
             : [];
 
     private static Finding? FaultOf(LedgerStatus ledger)
@@ -34,7 +34,7 @@ internal static class WalletCheck
         {
             { Refill: { } refill } => Finding.Warning(subject, LedgerText.Words(refill), "wait: it goes on by itself"),
             { Waits: { } why } => Finding.Failed(subject, why, "it goes on by itself when the cause is gone"),
-            { Holders: [] } => Finding.Warning(subject, "its nodes keep no ledger yet", "upgrade the enclaves (docs/upgrade.md)"),
+            { Holders: [] } => Finding.Warning(subject, "its nodes keep no ledger yet", "upgrade the enclaves (docs/operate/upgrade.md)"),
             { Lagging: [_, ..] nodes } => Finding.Warning(
                 subject,
                 $"its ledger lags at node {string.Join(", ", nodes)}",

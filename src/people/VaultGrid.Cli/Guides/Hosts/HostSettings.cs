@@ -3,7 +3,7 @@ using System.Text.Json.Nodes;
 
 namespace VaultGrid.Cli.Guides.Hosts;
 
-/// <summary>The configurations of a host's programs (docs/settings.md). With SQLite the relay is inside the silo.</summary>
+/// <summary>The configurations of a host's programs (docs/reference/settings.md). With SQLite the relay is inside the silo.</summary>
 /// <param name="grid">The description.</param>
 /// <param name="host">The host.</param>
 /// <param name="own">The host's directory, in which a rehearsal runs.</param>

@@ -64,7 +64,7 @@ internal sealed class BackupRenewal(Turn turn, NewNodes nodes)
             // Only an approved request names recovery keys, and the folder can't show the approvers which are the right ones.
             var admins = (old.Policy ?? key.Policy).Admins.Select(admin => admin.Key);
             if (old.Boxes[0].Pieces.Select(piece => piece.Admin).Except(admins).Any())
-                throw CommandEndedException.Usage("its administrators have to approve their recovery keys (docs/tokens.md)");
+                throw CommandEndedException.Usage("its administrators have to approve their recovery keys (docs/more/tokens.md)");
             await turn.PatientlyAsync(() => FetchAsync(key));
             turn.Did($"backed up '{key.Birth.KeyId}' anew, since its holders have changed");
         }

@@ -82,7 +82,7 @@ internal sealed class FirstMoney(Turn turn, GridDescription grid, Joining joinin
         }
 
         turn.Result("swept", "swept", $"{final.Amount} {final.Asset}");
-        turn.Ask($"keep sweeping, with 'vaultgrid wallet collect {Account} --follow' or the agent (docs/sweeps.md)");
+        turn.Ask($"keep sweeping, with 'vaultgrid wallet collect {Account} --follow' or the agent (docs/build/deposits.md)");
         turn.Folder.Mark(Swept, Name);
     }
 

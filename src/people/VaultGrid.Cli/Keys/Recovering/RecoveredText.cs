@@ -77,7 +77,7 @@ internal static class RecoveredText
                 ? "set the wallet's derivation path to one of those above"
                 : "set the wallet's derivation path to one of those above, without ' marks: its usual path leads to other addresses"
         );
-        report.Line("no wallet finds customers' deposit addresses by counting: give the path of each to --path (docs/recover.md)");
+        report.Line("no wallet finds customers' deposit addresses by counting: give the path of each to --path (docs/operate/recovery.md)");
         return set.Policy is null
             ? report.Line("these backups have no policy, so the paths are the usual ones; an account that was moved into shares has m/0/0")
             : report;

@@ -1,4 +1,4 @@
-// What was paid to an account, and the watcher that sees it (docs/deposits.md).
+// What was paid to an account, and the watcher that sees it (docs/build/deposits.md).
 import { amount } from '../ui/amounts.js';
 import { command, hash } from '../ui/copy.js';
 import { aside, badge, notice } from '../ui/layout.js';

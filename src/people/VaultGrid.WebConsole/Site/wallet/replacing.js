@@ -1,4 +1,4 @@
-// Speeding a payment up, and cancelling it (docs/wallet.md, "Speed up and cancel").
+// Speeding a payment up, and cancelling it (docs/build/payments.md, "Speed up and cancel").
 import { post } from '../api.js';
 import { exact } from '../ui/amounts.js';
 import { button, closeDialog, field, form, openDialog } from '../ui/controls.js';

@@ -1,4 +1,4 @@
-// What waits for a screener, and what one has refused (docs/screening.md).
+// What waits for a screener, and what one has refused (docs/build/screening.md).
 import { get } from '../api.js';
 import { command } from '../ui/copy.js';
 import { h } from '../ui/dom.js';

@@ -2,7 +2,7 @@ using VaultGrid.Model.Wire;
 
 namespace VaultGrid.Client;
 
-/// <summary>What <see cref="IKey.EncryptAsync"/> writes (docs/formats.md, "Envelope").</summary>
+/// <summary>What <see cref="IKey.EncryptAsync"/> writes (docs/reference/formats.md, "Envelope").</summary>
 /// <param name="WrappedKey">The data key as the key's custody wraps it.</param>
 /// <param name="Sealed">nonce ‖ ciphertext ‖ tag under the data key.</param>
 internal sealed record KeyEnvelope(byte[] WrappedKey, ReadOnlyMemory<byte> Sealed)

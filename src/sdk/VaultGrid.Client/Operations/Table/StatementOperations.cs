@@ -3,7 +3,7 @@ using static VaultGrid.Client.Operations.Route;
 
 namespace VaultGrid.Client.Operations;
 
-/// <summary>The evidence by which clients verify the grid's other answers (docs/trust.md).</summary>
+/// <summary>The evidence by which clients verify the grid's other answers (docs/build/backend.md).</summary>
 internal static class StatementOperations
 {
     public static readonly OperationGroup Group = new("statements");

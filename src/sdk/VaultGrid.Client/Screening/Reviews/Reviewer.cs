@@ -1,6 +1,6 @@
 namespace VaultGrid.Client;
 
-/// <summary>Signs the decisions of a person whom a key's rules name behind <c>cases reviewed by</c> (docs/screening.md).</summary>
+/// <summary>Signs the decisions of a person whom a key's rules name behind <c>cases reviewed by</c> (docs/build/screening.md).</summary>
 /// <param name="grid">The grid.</param>
 /// <param name="identity">The reviewer's certificate and key.</param>
 /// <param name="cluster">A cluster that holds the key.</param>

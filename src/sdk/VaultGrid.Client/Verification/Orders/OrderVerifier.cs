@@ -3,8 +3,8 @@ using System.Collections.Concurrent;
 namespace VaultGrid.Client;
 
 /// <summary>
-/// Orders payments, and verifies that the request which the wallet files pays just what was ordered (docs/wallet.md). Approvers don't know
-/// customers' addresses, so only the one who has the order can tell. Safe from any thread.
+/// Orders payments, and verifies that the request which the wallet files pays just what was ordered (docs/build/payments.md). Approvers
+/// don't know customers' addresses, so only the one who has the order can tell. Safe from any thread.
 /// </summary>
 /// <remarks>
 /// A difference is <c>grid.unverified</c>, and an order that is not signed yet is withdrawn. Where the grid doesn't show the request, that

@@ -3,8 +3,8 @@ using System.Collections.Concurrent;
 namespace VaultGrid.Client;
 
 /// <summary>
-/// Verifies that a grid's answer is the signature that was asked for, by the key that was asked (docs/trust.md, "Signatures"). Get it
-/// from <see cref="KeyDirectory.Signatures"/>. Safe from any thread.
+/// Verifies that a grid's answer is the signature that was asked for, by the key that was asked (docs/build/backend.md, "Signatures"). Get
+/// it from <see cref="KeyDirectory.Signatures"/>. Safe from any thread.
 /// </summary>
 /// <remarks>
 /// A wrong answer is <c>enclave.fault</c>. With pins, a key that no member vouches for is refused as <see cref="GridVerifier"/> refuses

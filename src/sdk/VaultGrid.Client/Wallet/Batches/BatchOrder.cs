@@ -1,6 +1,6 @@
 namespace VaultGrid.Client;
 
-/// <summary>Payouts that administrators approve together (docs/batches.md). One that is refused refuses all.</summary>
+/// <summary>Payouts that administrators approve together (docs/build/payments.md). One that is refused refuses all.</summary>
 public sealed record BatchOrder
 {
     /// <summary>Your name for the batch, spelt like a payment's id. The same order again answers where it stands.</summary>

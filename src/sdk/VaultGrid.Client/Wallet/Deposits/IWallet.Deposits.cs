@@ -1,6 +1,6 @@
 namespace VaultGrid.Client;
 
-// Deposit addresses and deposits (docs/deposits.md).
+// Deposit addresses and deposits (docs/build/deposits.md).
 public partial interface IWallet
 {
     /// <summary>

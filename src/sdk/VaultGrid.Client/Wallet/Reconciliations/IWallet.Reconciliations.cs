@@ -1,6 +1,6 @@
 namespace VaultGrid.Client;
 
-/// <content>Reconciliation (docs/reconciliation.md).</content>
+/// <content>Reconciliation (docs/build/deposits.md).</content>
 public partial interface IWallet
 {
     private static Refusal NoReconciliations => new(RefusalCode.InputUnsupported, "this implementation of IWallet reconciles no accounts");

@@ -1,6 +1,6 @@
 namespace VaultGrid.Client;
 
-/// <summary>A comparison of an account's books with the chain (docs/reconciliation.md). Once it has finished, it never changes.</summary>
+/// <summary>A comparison of an account's books with the chain (docs/build/deposits.md). Once it has finished, it never changes.</summary>
 public sealed record ReconciliationStatus
 {
     /// <summary>The account.</summary>

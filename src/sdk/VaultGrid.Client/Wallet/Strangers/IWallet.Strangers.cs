@@ -1,6 +1,6 @@
 namespace VaultGrid.Client;
 
-/// <content>What an account's key has paid without the wallet (docs/strangers.md).</content>
+/// <content>What an account's key has paid without the wallet (docs/build/payments.md).</content>
 public partial interface IWallet
 {
     private static Refusal NoStrangers => new(RefusalCode.InputUnsupported, "this implementation of IWallet knows no strangers");

@@ -11,8 +11,8 @@ export const toBigInt = (bytes: Uint8Array): bigint => (bytes.length === 0 ? 0n 
 
 export const sha256 = (bytes: Uint8Array): Buffer => createHash('sha256').update(bytes).digest();
 
-/** `S(what, body)` of docs/formats.md. */
+/** `S(what, body)` of docs/reference/formats.md. */
 export const tagged = (what: string, ...body: Uint8Array[]): Buffer => Buffer.concat([Buffer.from(`VaultGrid/v1/${what}\0`), ...body]);
 
-/** `H(what, body)` of docs/formats.md, in hex. */
+/** `H(what, body)` of docs/reference/formats.md, in hex. */
 export const hashOf = (what: string, ...body: Uint8Array[]): string => toHex(sha256(tagged(what, ...body)));

@@ -1,4 +1,4 @@
-// The fields of binary documents (docs/formats.md, "Notation").
+// The fields of binary documents (docs/reference/formats.md, "Notation").
 import { toHex } from './bytes.js';
 
 export const u8 = (value: number): Buffer => Buffer.of(value);

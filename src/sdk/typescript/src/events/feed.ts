@@ -17,7 +17,7 @@ export interface EventQuery {
     signal?: AbortSignal;
 }
 
-/** The grid's events, oldest first (docs/events.md). Store a cursor in the transaction that acts on its event. */
+/** The grid's events, oldest first (docs/build/events.md). Store a cursor in the transaction that acts on its event. */
 export class Events {
     /** @internal */
     constructor(

@@ -1,4 +1,4 @@
-// A signer for @solana/kit (docs/solana.md). Only its types come from there.
+// A signer for @solana/kit (docs/more/solana-and-tron.md). Only its types come from there.
 import { ed25519 } from '@noble/curves/ed25519.js';
 import { base58 } from '@scure/base';
 import type { Address, SignatureBytes, SignatureDictionary, Transaction, TransactionPartialSigner } from '@solana/kit';

@@ -1,4 +1,4 @@
-// A signer for tronweb (docs/tron.md). It needs nothing of that package.
+// A signer for tronweb (docs/more/solana-and-tron.md). It needs nothing of that package.
 import { secp256k1 } from '@noble/curves/secp256k1.js';
 import { createBase58check } from '@scure/base';
 import { ethereumAddressOf } from '../chains/ethereum.js';

@@ -1,4 +1,4 @@
-// Whose signatures let a deposit be swept (docs/formats.md, "Screening").
+// Whose signatures let a deposit be swept (docs/reference/formats.md, "Screening").
 import { createPublicKey, verify, X509Certificate } from 'node:crypto';
 import type { ScreeningVerdict } from '../api.js';
 import { fromHex, sha256, tagged } from '../encoding/bytes.js';

@@ -16,7 +16,7 @@ const outcomes = { clear: ['cleared'], refuse: ['refused', 'blocked'], block: ['
 
 const nameOf = ({ id, deposit, account, payment }: ScreeningStatus): string => deposit?.id ?? (payment ? `${account}/${payment}` : id);
 
-/** Signs the decisions of a person whom a key's rules name behind `cases reviewed by` (docs/screening.md). */
+/** Signs the decisions of a person whom a key's rules name behind `cases reviewed by` (docs/build/screening.md). */
 export class Reviewer {
     private readonly path: string;
 

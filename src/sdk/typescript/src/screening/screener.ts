@@ -29,7 +29,7 @@ export interface ScreenerOptions {
     onTrouble?: (error: unknown) => void;
 }
 
-/** Follows what waits for this client's verdict on one key (docs/screening.md). Several may run at once, with one `bookDirectory`. */
+/** Follows what waits for this client's verdict on one key (docs/build/screening.md). Several may run at once, with one `bookDirectory`. */
 export class Screener {
     private readonly path: string;
     private readonly name: string;

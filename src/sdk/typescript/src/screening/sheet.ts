@@ -1,4 +1,4 @@
-// What a screener judges and signs (docs/formats.md, "Screening").
+// What a screener judges and signs (docs/reference/formats.md, "Screening").
 import { regtestAddressOf } from '../chains/bitcoin.js';
 import { hashOf } from '../encoding/bytes.js';
 import { WireReader } from '../encoding/wire.js';

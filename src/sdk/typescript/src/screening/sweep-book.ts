@@ -8,7 +8,7 @@ import type { Sheet } from './sheet.js';
 export class SweepBook {
     private readonly pages = new Map<string, string>();
 
-    /** The directory has a file for each asset of an address (docs/formats.md, "Screening"). Without one, the book is in memory. */
+    /** The directory has a file for each asset of an address (docs/reference/formats.md, "Screening"). Without one, the book is in memory. */
     constructor(private readonly directory?: string) {}
 
     /** Notes a sweep, and its deposits by their places. Throws where more would then have left than was cleared. */

@@ -1,4 +1,4 @@
-// What a verdict signs (docs/formats.md, "Screening").
+// What a verdict signs (docs/reference/formats.md, "Screening").
 import type { ScreeningVerdict } from '../api.js';
 import { fromHex, hashOf, sha256, tagged, toHex } from '../encoding/bytes.js';
 import { u64, u8 } from '../encoding/wire.js';

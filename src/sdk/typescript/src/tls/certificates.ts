@@ -5,7 +5,7 @@ import { extension, members, oid, values } from '../encoding/der.js';
 const roles = '2.25.289823953318026556022781239105041513180.1.';
 const certificatePolicies = '2.5.29.32';
 
-/** The roles from a certificate up to the Root, by their OIDs' last arcs (docs/formats.md, "Certificates"). */
+/** The roles from a certificate up to the Root, by their OIDs' last arcs (docs/reference/formats.md, "Certificates"). */
 export const relayPath = ['9', '4', '1'];
 export const devicePath = (cluster: string): string[] => [`11.${cluster}`, `6.${cluster}`, '5', '1'];
 

@@ -54,7 +54,7 @@ export class Accounts {
         return { status, key, extended, scriptType };
     }
 
-    /** Verifies that each address is the account's own, and the one that its reference leads to (docs/deposits.md). */
+    /** Verifies that each address is the account's own, and the one that its reference leads to (docs/build/deposits.md). */
     async verifyDepositAddresses({ status, extended, scriptType }: StatedAccount, addresses: DepositAddress[]): Promise<void> {
         const branch = scriptType ? `${status.path}/0` : status.path.replace(/\/\d+$/, '');
         const parent = scriptType ? derive(extended, [0]) : (await this.keys.at(keyOf(status), branch)).extended;

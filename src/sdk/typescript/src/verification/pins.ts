@@ -40,7 +40,7 @@ const clusterMembers = ['cluster', 'devices', 'keys', 'admins', 'membership', 't
 
 const newer = (pinned: DocumentPin | undefined, seen: DocumentPin): DocumentPin => (pinned && pinned.number >= seen.number ? pinned : seen);
 
-/** A client's root of trust, and the newest state that it has verified since (docs/trust.md). It advances in memory only. */
+/** A client's root of trust, and the newest state that it has verified since (docs/build/backend.md). It advances in memory only. */
 export class Pins {
     private readonly firstAdmins: string;
     private readonly clusters: Map<string, ClusterPins>;

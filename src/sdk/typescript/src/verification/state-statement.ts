@@ -1,4 +1,4 @@
-// An enclave's statement of its state (docs/formats.md, "State").
+// An enclave's statement of its state (docs/reference/formats.md, "State").
 import { hashOf, tagged, toHex } from '../encoding/bytes.js';
 import { WireReader } from '../encoding/wire.js';
 

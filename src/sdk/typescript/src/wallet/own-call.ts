@@ -1,4 +1,4 @@
-// A client's own call to sign a transaction (docs/formats.md, "An own call, step by step").
+// A client's own call to sign a transaction (docs/reference/formats.md, "An own call, step by step").
 import { createECDH, randomBytes } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { RequestStatus } from '../api.js';

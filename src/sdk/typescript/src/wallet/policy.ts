@@ -4,7 +4,7 @@ import { failClosed, unverified } from '../errors.js';
 import { type Rest, route } from '../rest.js';
 import type { StatedKey } from '../verification/state-statement.js';
 
-/** The members of a key's policy that this package reads (docs/formats.md). */
+/** The members of a key's policy that this package reads (docs/reference/formats.md). */
 export interface Policy {
     algorithms: string[];
     paths: string[];

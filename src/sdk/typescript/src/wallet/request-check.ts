@@ -1,4 +1,4 @@
-// Compares a request with an order: whose key signs, what its transactions pay, and what else its approvals permit (docs/formats.md).
+// Compares a request with an order: whose key signs, what its transactions pay, and what else its approvals permit (docs/reference/formats.md).
 import { fromXpub } from '../chains/bip32.js';
 import { readTransaction } from '../chains/ethereum.js';
 import { type Token, tokensOf } from '../chains/tokens.js';

@@ -24,7 +24,7 @@ export type PageQuery = {
 };
 
 /**
- * Accounts on EVM chains and Bitcoin (docs/wallet.md). Every call may be repeated, and an account pays each id once. Accounts and deposit
+ * Accounts on EVM chains and Bitcoin (docs/build/payments.md). Every call may be repeated, and an account pays each id once. Accounts and deposit
  * addresses are verified against the pins, and requests against their orders; balances and states are the grid's word.
  */
 export class Wallet {
@@ -46,7 +46,7 @@ export class Wallet {
         cluster: string;
         keyId: string;
         path?: string;
-        /** True where the key also pays without the wallet (docs/strangers.md). */
+        /** True where the key also pays without the wallet (docs/build/payments.md). */
         usedElsewhere?: boolean;
     }): Promise<api.WalletAccountStatus> {
         const account = await this.rest.post<api.WalletAccountStatus>('/wallet/accounts', opening);

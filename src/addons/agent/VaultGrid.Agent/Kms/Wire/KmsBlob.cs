@@ -3,7 +3,7 @@ using VaultGrid.Model.Wire;
 
 namespace VaultGrid.Agent.Kms;
 
-/// <summary>The <c>CiphertextBlob</c> of a symmetric key (docs/formats.md, "KMS blob").</summary>
+/// <summary>The <c>CiphertextBlob</c> of a symmetric key (docs/reference/formats.md, "KMS blob").</summary>
 /// <param name="Key">The id of the key, by which <c>Decrypt</c> finds it.</param>
 /// <param name="Ciphertext">From <see cref="IKey.EncryptAsync"/>, with <see cref="AssociatedData"/>.</param>
 internal sealed record KmsBlob(Guid Key, ReadOnlyMemory<byte> Ciphertext)

@@ -18,7 +18,7 @@ internal enum LedgerRecordKind
     Piece = 4,
 }
 
-/// <summary>What a holder's file consists of (docs/formats.md, "The wallet's notes").</summary>
+/// <summary>What a holder's file consists of (docs/reference/formats.md, "The wallet's notes").</summary>
 /// <param name="Kind">What it is.</param>
 /// <param name="Value">The label, or the term.</param>
 /// <param name="Number">A note's number.</param>

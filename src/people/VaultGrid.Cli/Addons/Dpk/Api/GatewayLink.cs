@@ -41,7 +41,7 @@ internal sealed class GatewayLink(TlsPskStream tls) : IDuplexPipe
         {
             // The device gets only the number of an alert, and seldom has a screen.
             log(
-                $"refused a device at {connection.RemoteEndPoint}: {fault.Message}; check its identity, link key and cipher suites (docs/dpk.md)"
+                $"refused a device at {connection.RemoteEndPoint}: {fault.Message}; check its identity, link key and cipher suites (docs/more/dpk.md)"
             );
         }
         catch (Exception fault) when (fault is IOException or OperationCanceledException)

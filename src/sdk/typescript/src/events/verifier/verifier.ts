@@ -31,7 +31,7 @@ export interface EventVerifierOptions {
 const ends = ['final', 'reverted', 'cancelled', 'dropped'];
 
 /**
- * Verifies events against a blockchain node of your own, so that a silo or relay can't have you credit or refund (docs/events.md, "Check
+ * Verifies events against a blockchain node of your own, so that a silo or relay can't have you credit or refund (docs/build/events.md, "Check
  * an event"). A node's fault is `pending`, never an exception.
  */
 export class EventVerifier {
