@@ -166,6 +166,7 @@ internal static unsafe class P256Curve
 
         public readonly void TimesGenerator(SecretBytes scalar)
         {
+            WorkMeter.Add(Metered.PublicKeyOperations);
             var number = Number(scalar);
             var code = OpenSsl.Multiply(_group, _point, number, 0, 0, _context);
             StackResidue.Wipe(StackDepth);
@@ -175,6 +176,7 @@ internal static unsafe class P256Curve
 
         public readonly void Times(SecretBytes scalar)
         {
+            WorkMeter.Add(Metered.PublicKeyOperations);
             var number = Number(scalar);
             var code = OpenSsl.Multiply(_group, _point, 0, _point, number, _context);
             StackResidue.Wipe(StackDepth);

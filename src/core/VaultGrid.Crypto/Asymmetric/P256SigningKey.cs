@@ -48,6 +48,7 @@ public sealed class P256SigningKey : IDisposable
     /// <returns>DER (RFC 3279), verified before it is handed out.</returns>
     public byte[] SignDigest(Hash256 digest)
     {
+        WorkMeter.Add(Metered.PublicKeyOperations);
         var signature = _key.SignHash(digest.AsSpan(), DSASignatureFormat.Rfc3279DerSequence);
         return PublicKey.VerifyDigest(digest.AsSpan(), signature)
             ? signature

@@ -50,6 +50,7 @@ internal sealed unsafe class P256Verifier
             inverse = stackalloc ulong[P256Order.Limbs];
         if (!P256Order.TryReadVarTime(signature[..ScalarLength], r) || !P256Order.TryReadVarTime(signature[ScalarLength..], s))
             return false;
+        WorkMeter.Add(Metered.PublicKeyOperations);
         P256Order.InvertVarTime(s, inverse);
         Read(r, _r);
         Read(inverse, _inverse);

@@ -121,6 +121,7 @@ public sealed class ExtendedPrivateKey : IDisposable
         BinaryPrimitives.WriteUInt32BigEndian(data.Span[PublicKey.CompressedLength..], step);
 
         using var i = new SecretBytes(HMACSHA512.HashSizeInBytes);
+        WorkMeter.Add(Metered.Bip32Steps);
         HMACSHA512.HashData(_chainCode.Span, data.Span, i.Span);
 
         // "In case parse256(I_L) ≥ n or k_i = 0, the resulting key is invalid, and one should proceed with the next value for i."

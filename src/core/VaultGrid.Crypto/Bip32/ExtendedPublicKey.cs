@@ -106,6 +106,7 @@ public sealed class ExtendedPublicKey : IEquatable<ExtendedPublicKey>
         BinaryPrimitives.WriteUInt32BigEndian(data[PublicKey.CompressedLength..], step);
 
         Span<byte> i = stackalloc byte[HMACSHA512.HashSizeInBytes];
+        WorkMeter.Add(Metered.Bip32Steps);
         HMACSHA512.HashData(_chainCode, data, i);
 
         // I_L not below the order, or the sum at infinity: "the resulting key is invalid, and one should proceed with the next value for

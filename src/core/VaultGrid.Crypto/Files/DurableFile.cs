@@ -66,6 +66,7 @@ public static class DurableFile
         var descriptor = Libc.Open(path, Libc.OpenDirectoryOn(RuntimeInformation.ProcessArchitecture) | Libc.CloseOnExec);
         if (descriptor < 0)
             throw Failed("open", path);
+        WorkMeter.Add(Metered.DiskSyncs);
         var failure = Libc.Sync(descriptor) == 0 ? null : Failed("fsync", path);
         _ = Libc.Close(descriptor);
         if (failure is not null)
@@ -89,8 +90,17 @@ public static class DurableFile
     /// <exception cref="IOException">The content may or may not be on disk.</exception>
     internal static void SyncData(SafeFileHandle file)
     {
+        WorkMeter.Add(Metered.DiskSyncs);
         if (Libc.SyncData(file) != 0)
             throw Failed("fdatasync", "a journal");
+    }
+
+    /// <summary>Makes a file's content and all its metadata durable (fsync).</summary>
+    /// <exception cref="IOException">The content may or may not be on disk.</exception>
+    internal static void Sync(SafeFileHandle file)
+    {
+        WorkMeter.Add(Metered.DiskSyncs);
+        RandomAccess.FlushToDisk(file);
     }
 
     private static void WriteThrough(string temporary, string path, ReadOnlySpan<byte> content, Action? beforeRename)
@@ -101,7 +111,7 @@ public static class DurableFile
             using (file)
             {
                 file.Write(content);
-                file.Flush(flushToDisk: true);
+                Sync(file.SafeFileHandle);
             }
 
             beforeRename?.Invoke();

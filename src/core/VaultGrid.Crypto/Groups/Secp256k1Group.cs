@@ -67,6 +67,7 @@ internal sealed class Secp256k1Group : PrimeGroup
     internal override byte[]? MultiplyGenerator(SecretBytes scalar)
     {
         var point = new byte[Lib.PublicKeySize];
+        WorkMeter.Add(Metered.PublicKeyOperations);
         return Lib.PublicKeyCreate(Secp256k1Context.Shared, point, scalar.Handle) == 1 ? point : null;
     }
 
@@ -74,6 +75,7 @@ internal sealed class Secp256k1Group : PrimeGroup
     internal override unsafe byte[]? MultiplyPoint(byte[] point, SecretBytes scalar)
     {
         using var product = new SecretBytes(PublicKey.UncompressedLength);
+        WorkMeter.Add(Metered.PublicKeyOperations);
         if (Lib.Ecdh(Secp256k1Context.Shared, product.Handle, point, scalar.Handle, Lib.Point, 0) != 1)
             return null;
         var result = new byte[Lib.PublicKeySize];
@@ -91,6 +93,7 @@ internal sealed class Secp256k1Group : PrimeGroup
     internal override byte[]? MultiplyPointVarTime(byte[] point, ReadOnlySpan<byte> scalar)
     {
         var product = point.AsSpan().ToArray();
+        WorkMeter.Add(Metered.PublicKeyOperations);
         var code = Lib.PublicKeyTweakMultiplyVarTime(Secp256k1Context.Shared, product, scalar);
         NativeCallException.ThrowUnless(code == 1, code, "secp256k1_ec_pubkey_tweak_mul");
         return product;
@@ -108,6 +111,7 @@ internal sealed class Secp256k1Group : PrimeGroup
         (b * r).Bytes.CopyTo(compact.AsSpan(ScalarLength));
         var code = Lib.RecoverableParseCompact(Secp256k1Context.Shared, signature, compact, encoded[0] & 1);
         NativeCallException.ThrowUnless(code == 1, code, "secp256k1_ecdsa_recoverable_signature_parse_compact");
+        WorkMeter.Add(Metered.PublicKeyOperations);
         return Lib.Recover(Secp256k1Context.Shared, sum, signature, (-(a * r)).Bytes) == 1 ? sum : null;
     }
 }

@@ -39,6 +39,7 @@ public readonly record struct Hash256
         // Put back only once it is empty again.
         var sha = _ofThread ?? IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
         _ofThread = null;
+        WorkMeter.Add(Metered.Sha256Bytes, (long)head.Length + rest.Length);
         sha.AppendData(head);
         sha.AppendData(rest);
         Span<byte> hash = stackalloc byte[Length];

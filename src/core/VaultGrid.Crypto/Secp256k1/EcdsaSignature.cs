@@ -104,6 +104,7 @@ public sealed class EcdsaSignature : IEquatable<EcdsaSignature>
         NativeCallException.ThrowUnless(code == 1, code, "secp256k1_ecdsa_recoverable_signature_parse_compact");
 
         var point = new byte[Lib.PublicKeySize];
+        WorkMeter.Add(Metered.PublicKeyOperations);
         return Lib.Recover(Secp256k1Context.Shared, point, recoverable, digest) == 1
             ? new PublicKey(point)
             : new Refusal(RefusalCode.InputMalformed, "no key belongs to this signature and recovery id");

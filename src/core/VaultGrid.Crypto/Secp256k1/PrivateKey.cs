@@ -126,6 +126,7 @@ public sealed class PrivateKey : IDisposable
     {
         ArgumentNullException.ThrowIfNull(peer);
         var shared = new SecretBytes(32);
+        WorkMeter.Add(Metered.PublicKeyOperations);
         var code = Lib.Ecdh(Secp256k1Context.Shared, shared.Handle, peer.Point, _scalar.Handle, Lib.XCoordinate, 0);
         NativeCallException.ThrowUnless(code == 1, code, "secp256k1_ecdh");
         return shared;
@@ -149,6 +150,7 @@ public sealed class PrivateKey : IDisposable
     {
         Digests.RequireLength(digest);
         Span<byte> recoverable = stackalloc byte[Lib.RecoverableSignatureSize];
+        WorkMeter.Add(Metered.PublicKeyOperations);
         var code = Lib.SignRecoverable(Secp256k1Context.Shared, recoverable, digest, _scalar.Handle, 0, entropy);
         NativeCallException.ThrowUnless(code == 1, code, "secp256k1_ecdsa_sign_recoverable");
         return EcdsaSignature.FromNative(recoverable);
@@ -168,6 +170,7 @@ public sealed class PrivateKey : IDisposable
     private PublicKey Derive()
     {
         var point = new byte[Lib.PublicKeySize];
+        WorkMeter.Add(Metered.PublicKeyOperations);
         var code = Lib.PublicKeyCreate(Secp256k1Context.Shared, point, _scalar.Handle);
         NativeCallException.ThrowUnless(code == 1, code, "secp256k1_ec_pubkey_create");
         return new PublicKey(point);

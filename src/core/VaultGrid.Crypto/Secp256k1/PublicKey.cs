@@ -80,6 +80,7 @@ public sealed class PublicKey : IEquatable<PublicKey>
     {
         Scalars.RequireLength(tweak);
         var sum = _point.AsSpan().ToArray();
+        WorkMeter.Add(Metered.PublicKeyOperations);
         return Lib.PublicKeyTweakAdd(Secp256k1Context.Shared, sum, tweak) == 1
             ? new PublicKey(sum)
             : new Refusal(RefusalCode.InputMalformed, "the tweak is not below the group order, or leads to the point at infinity");
@@ -91,6 +92,7 @@ public sealed class PublicKey : IEquatable<PublicKey>
     {
         Scalars.RequireLength(scalar);
         var product = _point.AsSpan().ToArray();
+        WorkMeter.Add(Metered.PublicKeyOperations);
         return Lib.PublicKeyTweakMultiplyVarTime(Secp256k1Context.Shared, product, scalar) == 1
             ? new PublicKey(product)
             : new Refusal(RefusalCode.InputMalformed, "the scalar is zero or not below the group order");
@@ -116,6 +118,7 @@ public sealed class PublicKey : IEquatable<PublicKey>
         ArgumentNullException.ThrowIfNull(signature);
         Digests.RequireLength(digest);
         Span<byte> parsed = stackalloc byte[Lib.SignatureSize];
+        WorkMeter.Add(Metered.PublicKeyOperations);
         return Lib.SignatureParseCompact(Secp256k1Context.Shared, parsed, signature.Compact) == 1
             && Lib.Verify(Secp256k1Context.Shared, parsed, digest, _point) == 1;
     }

@@ -129,6 +129,7 @@ public sealed class CertificateKey : IEquatable<CertificateKey>
             return false;
         if (_p256 is null)
         {
+            WorkMeter.Add(Metered.PublicKeyOperations);
             lock (_gate)
                 return _rsa!.VerifyData(data, signature, algorithm.Hash, algorithm.Padding!);
         }

@@ -119,6 +119,7 @@ public sealed class SigningKey
         if (step >= 0x8000_0000)
             return new Refusal(RefusalCode.InputUnsupported, "a hardened child needs the secret key, which nobody has");
         var group = Suite.Group;
+        WorkMeter.Add(Metered.Bip32Steps);
         Span<byte> number = stackalloc byte[sizeof(uint)];
         BinaryPrimitives.WriteUInt32BigEndian(number, step);
         PublicScalar tau;

@@ -58,7 +58,7 @@ internal sealed class AuditFile : IDisposable
         {
             var zeros = (int)Math.Clamp(_folder.Space.FileBytes - _length - bytes.Length, 0, Extent.Length);
             RandomAccess.Write(_handle!, [bytes, Extent.AsMemory(0, zeros)], _length);
-            RandomAccess.FlushToDisk(_handle!);
+            DurableFile.Sync(_handle!);
             _room = _length + bytes.Length + zeros;
             _folder.WatchRoom();
         }

@@ -125,7 +125,7 @@ internal sealed class AuditRecovery
                 return outcome;
             end = at;
             RandomAccess.SetLength(handle, end);
-            RandomAccess.FlushToDisk(handle);
+            DurableFile.Sync(handle);
             Notices.Say($"the audit log ended in a batch that was not whole: cut behind entry {known}");
             break;
         }
