@@ -58,7 +58,7 @@ internal static class RequestText
             report.Field(SummaryLine.WarningLabel, loophole);
         foreach (var change in brief.Changes)
             report.Field($"{change.Kind} {change.Label}", change.Value);
-        foreach (var fact in brief.Facts)
+        foreach (var fact in FeeLines.WithTotal(brief.Facts, file))
             report.Field(fact.Label, fact.Value);
         report.Field("requester's words", $"\"{request.Purpose}\" (nobody checked them)");
         if (view.ComparedBy.Count > 0)
