@@ -132,6 +132,9 @@ public sealed class SigningClaimTests(LyingGrid grid) : LyingGridTest(grid)
         var rules = $"token eip155:1/coin ETH 18\nlist payees {Payee}\npermit transfer to payees each 0.1 ETH fee 0.01 ETH by local\n";
         await File.WriteAllTextAsync(User.PathOf("rules.txt"), rules, Cancel);
         await User.EnactAsync($"vaultgrid key create {key} --cluster 1 {GridUser.Admins} --permit \"$C/client.pem\" --rules rules.txt");
+
+        // Every enclave is asked later, and the last copies are made after the answer.
+        await User.RunAsync("vaultgrid cluster sync 1");
         await User.RunAsync($"vaultgrid sign {await User.ApprovedAsync(await PayAsync(key, Payee), approvals: 0)} --own-call");
     }
 
