@@ -19,13 +19,14 @@ internal static class EventRows
     private const string IdPrefix = "evt_";
     private const int IdBytes = 16;
 
+    private static readonly SqlInsert Outbox = new(
+        "event_outbox (id, type, audience, version, occurred, record)",
+        "@id, @type, @audience, @version, @occurred, @record"
+    );
+
     /// <summary>The statement that adds an event, for the transaction of its change.</summary>
     public static SqlStatement Insert(NewEvent news, IGrainStorageSerializer serializer) =>
-        new(
-            """
-            INSERT INTO event_outbox (id, type, audience, version, occurred, record)
-            VALUES (@id, @type, @audience, @version, @occurred, @record)
-            """,
+        Outbox.Row(
             ("@id", news.OnceFor is { } subject ? IdOf(news.Type, subject) : NewId()),
             ("@type", news.Type),
             ("@audience", EventAudience.Of(news)),

@@ -3,4 +3,8 @@ namespace VaultGrid.Silo.Storage;
 /// <summary>A statement that PostgreSQL and SQLite both understand.</summary>
 /// <param name="Sql">Made of constants; values are parameters.</param>
 /// <param name="Parameters">Named <c>@name</c>. The same text always comes with the same names in the same order.</param>
-internal sealed record SqlStatement(string Sql, params (string Name, object? Value)[] Parameters);
+internal sealed record SqlStatement(string Sql, params (string Name, object? Value)[] Parameters)
+{
+    /// <summary>Set where it is one row of a plain insert.</summary>
+    public SqlInsert? Insert { get; init; }
+}

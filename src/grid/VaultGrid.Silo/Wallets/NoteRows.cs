@@ -7,14 +7,14 @@ namespace VaultGrid.Silo.Wallets;
 /// <summary>The statements on the database's copy of the ledgers.</summary>
 internal static class NoteRows
 {
+    private static readonly SqlInsert Notes = new(
+        "wallet_note (ledger, term, number, record)",
+        "@ledger, @term, @number, @record",
+        SqlInsert.KeepFirst
+    );
+
     public static SqlStatement Insert(StoredNote note) =>
-        new(
-            "INSERT INTO wallet_note (ledger, term, number, record) VALUES (@ledger, @term, @number, @record) ON CONFLICT DO NOTHING",
-            ("@ledger", note.Ledger),
-            ("@term", note.Place.Term),
-            ("@number", note.Place.Number),
-            ("@record", note.Bytes.ToArray())
-        );
+        Notes.Row(("@ledger", note.Ledger), ("@term", note.Place.Term), ("@number", note.Place.Number), ("@record", note.Bytes.ToArray()));
 
     public static SqlStatement List(string ledger, NotePlace from, int limit) =>
         new(

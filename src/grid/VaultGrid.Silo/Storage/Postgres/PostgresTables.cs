@@ -33,6 +33,8 @@ internal class PostgresTables(NpgsqlDataSource source, bool prepares = false) : 
     {
         if (statements.Count == 0)
             return await RunAloneAsync([guard], cancellationToken) > 0;
+        if (GuardedInserts.Join(guard, statements) is { } joined)
+            return await HasRowsOnceCommittedAsync(joined, cancellationToken);
 
         await using var connection = await source.OpenConnectionAsync(cancellationToken);
         await using var transaction = await connection.BeginTransactionAsync(cancellationToken);
@@ -41,6 +43,15 @@ internal class PostgresTables(NpgsqlDataSource source, bool prepares = false) : 
         await RunAsync(connection, statements, cancellationToken);
         await transaction.CommitAsync(cancellationToken);
         return true;
+    }
+
+    // No reader: the rows are sent before the commit is, which may still fail.
+    private async Task<bool> HasRowsOnceCommittedAsync(SqlStatement statement, CancellationToken cancellationToken)
+    {
+        await using var connection = await source.OpenConnectionAsync(cancellationToken);
+        await using var batch = await BatchAsync(connection, [statement], cancellationToken);
+        await batch.ExecuteNonQueryAsync(cancellationToken);
+        return batch.BatchCommands[0].Rows > 0;
     }
 
     // A batch is a transaction by itself, in one round trip.
