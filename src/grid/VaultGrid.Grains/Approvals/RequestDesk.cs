@@ -42,7 +42,11 @@ internal sealed class RequestDesk(
     )
     {
         var ownCall = command.Approvals.IsDefaultOrEmpty ? await ownCalls.ReadAsync(command.Submission, cancellationToken) : null;
-        var answer = await CompletedAsync(request, await ExecuteLockedAsync(request, command, cancellationToken), cancellationToken);
+        var answer = await CompletedAsync(
+            request,
+            await ExecuteLockedAsync(request, command, isOwnCall: ownCall is not null, cancellationToken),
+            cancellationToken
+        );
         return ownCall is null ? answer : ownCalls.Warn(answer, ownCall);
     }
 
@@ -65,6 +69,7 @@ internal sealed class RequestDesk(
     private async Task<Answer<RequestReport>> ExecuteLockedAsync(
         RequestId request,
         ExecuteRequest command,
+        bool isOwnCall,
         CancellationToken cancellationToken
     )
     {
@@ -72,8 +77,9 @@ internal sealed class RequestDesk(
         try
         {
             // Looked for first, though nearly every id is new: a repetition is not signed again, nor are other bytes under a known id.
-            var stored = await reader.OpenAsync(request, cancellationToken);
-            if (await NeedsNoGrainAsync(stored, command.Submission, cancellationToken))
+            // An own call needs the grain, which looks itself.
+            var stored = isOwnCall ? null : await reader.OpenAsync(request, cancellationToken);
+            if (stored is not null && await NeedsNoGrainAsync(stored, command.Submission, cancellationToken))
                 return await handling.ExecuteApprovedAsync(stored, command, cancellationToken);
         }
         catch (InconsistentStateException)
