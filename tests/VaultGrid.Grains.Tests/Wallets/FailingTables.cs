@@ -15,6 +15,8 @@ internal sealed class FailingTables(SqliteWalletTables tables) : ISqlTables
     /// <summary>While true, every write fails: in turn, one is lost and one loses its answer.</summary>
     public bool IsFlaky { get; set; }
 
+    public Func<Task> BeforeWrite { get; set; } = () => Task.CompletedTask;
+
     public bool OrdersWrites => tables.OrdersWrites;
 
     public Task ReadAsync(SqlStatement query, Func<DbDataReader, bool> read, CancellationToken cancellationToken) =>
@@ -25,6 +27,7 @@ internal sealed class FailingTables(SqliteWalletTables tables) : ISqlTables
 
     public async Task<bool> TryWriteAsync(SqlStatement guard, IReadOnlyList<SqlStatement> statements, CancellationToken cancellationToken)
     {
+        await BeforeWrite();
         if (IsDown || (IsFlaky && Interlocked.Increment(ref _writes) % 2 == 1))
             throw new IOException("The write was lost.");
         var isStored = await tables.TryWriteAsync(guard, statements, cancellationToken);

@@ -1,3 +1,4 @@
+using VaultGrid.Grains.Events;
 using VaultGrid.Grains.Wallets;
 using VaultGrid.Silo.Engine.State;
 using VaultGrid.Silo.Hosting;
@@ -17,6 +18,31 @@ public sealed class WalletStoreTests
     {
         await using var source = await SharedPostgres.OpenDatabaseAsync();
         await AssertFirstWriterWinsAsync(new PostgresTables(source, prepares: true));
+    }
+
+    [Fact]
+    public async Task In_PostgreSQL_one_of_many_rivals_stores_its_rows_and_its_events_in_order()
+    {
+        await using var source = await SharedPostgres.OpenDatabaseAsync();
+        var tables = new PostgresTables(source, prepares: true);
+        var store = new WalletStore(tables, new GridStateSerializer(GrainAssemblies.All));
+        await store.AddAsync(Account("one"), "chain 0xa 1");
+        string[] types = ["payment.signed", "payment.cleared", "payment.sent"];
+        NewEvent[] events =
+        [
+            .. types.Select(type => new NewEvent(type, "one", 1, DateTimeOffset.UnixEpoch, new EventBody { Payment = Paid("p", 1) })),
+        ];
+
+        var stored = await Task.WhenAll(
+            Enumerable.Range(0, 8).Select(rival => store.CommitAsync(new(Account("one"), [Paid($"p{rival}", rival)]) { Events = events }))
+        );
+
+        var winner = Array.IndexOf(stored, Assert.Single(stored, account => account is not null));
+        Assert.Equal(winner, Assert.Single(await store.ListUnderWayAsync("one", Cancellation)).Number);
+        Assert.Equal(
+            types,
+            await tables.ListAsync(new("SELECT type FROM event_outbox ORDER BY arrival"), row => row.GetString(0), Cancellation)
+        );
     }
 
     [Fact]
@@ -83,6 +109,8 @@ public sealed class WalletStoreTests
         var first = await store.CommitAsync(new(one, [Paid("first", 1)]) { Batch = Batch("March"), Notes = [Note(1), Note(1)] });
         Assert.Null(await store.CommitAsync(new(one, [Paid("second", 2)]) { Batch = Batch("April"), Notes = [Note(2)] }));
         Assert.NotEqual(first!.Version, (await store.CommitAsync(new(other, []) { Place = "chain 0xb 2" }))!.Version);
+        Assert.Equal(first.Version, await store.FindVersionAsync("one", Cancellation));
+        Assert.Null(await store.FindVersionAsync("same-place", Cancellation));
         Assert.Equal("other", Assert.Single(await store.ListAtAsync("chain", "0xb", Cancellation)).Name);
 
         Assert.False(await store.AddJournalAsync(VaultSite.Cluster, before: 5, after: 9, [Note(3)]));

@@ -119,7 +119,7 @@ internal sealed partial class AccountDesk
         // Whoever repeats an order after a change of policy needs a new request, and not the old one until the next round.
         if (_ledger.Open.Any(waiting => waiting.Id == order.Id && waiting.NeedsRequest()))
             await CheckKeyAsync(cancellationToken);
-        if (await _ledger.FindAsync(order.Id) is not { FreesId: false } payment)
+        if (await _ledger.FindOrderedAsync(order.Id) is not { FreesId: false } payment)
         {
             var added = await (
                 _onChain.DraftsInTurn ? _drafts.TakeAsync(() => AddAsync(order, cancellationToken)) : AddAsync(order, cancellationToken)
@@ -142,9 +142,7 @@ internal sealed partial class AccountDesk
     {
         if (await _ledger.FindAsync(command.Id) is not { } payment)
             return NoPayment(_ledger.Account.Name, command.Id);
-        if (GapPermit.IsCallFor(payment, command.Call))
-            payment = await _ledger.ChangeAsync(payment.Id, current => GapPermit.Keep(current, command.Call));
-        return (await _signing.AcceptAsync(payment, command.Transaction)).Is(out var signed, out var refusal)
+        return (await _signing.AcceptAsync(payment, command.Transaction, command.Call)).Is(out var signed, out var refusal)
             ? await GoOnAsync(signed, isNews: false, cancellationToken)
             : refusal;
     }

@@ -17,7 +17,10 @@ internal sealed partial class AccountLedger(IWalletStore store, WalletAccount ac
     private static readonly TimeSpan WatchTime = TimeSpan.FromDays(1);
 
     private readonly GrainLock _lock = new();
+    private readonly IdLookups _lookups = new(store, account.Name);
     private PaymentsUnderWay _underWay = new([]);
+    private SingleFlight<bool>? _checking;
+    private Task<WalletAccount?>? _committing;
     private bool _isCurrent;
 
     public WalletAccount Account { get; private set; } = account;
@@ -46,17 +49,15 @@ internal sealed partial class AccountLedger(IWalletStore store, WalletAccount ac
     public Task RefreshAsync() =>
         _lock.TakeAsync(async () =>
         {
-            _isCurrent = _isCurrent && (await store.FindAccountAsync(Account.Name, CancellationToken.None))?.Version == Account.Version;
+            _isCurrent = _isCurrent && await store.FindVersionAsync(Account.Name, CancellationToken.None) == Account.Version;
             await LoadAsync();
             return true;
         });
 
-    /// <summary>The same without waiting for commits, where the database has the row that this activation knows.</summary>
+    /// <summary>The same without queueing behind commits, where the database has the row that this activation knows.</summary>
     public async Task CheckAsync()
     {
-        var known = Account.Version;
-        var stored = (await store.FindAccountAsync(Account.Name, CancellationToken.None))?.Version;
-        if (!_isCurrent || (stored != known && stored != Account.Version))
+        if (!await (_checking ??= new(IsStoredAsync)).AskAsync() || !_isCurrent)
             await RefreshAsync();
     }
 
@@ -65,6 +66,13 @@ internal sealed partial class AccountLedger(IWalletStore store, WalletAccount ac
         _isCurrent && _underWay.ById.TryGetValue(id, out var known)
             ? known
             : await store.FindPaymentAsync(Account.Name, id, CancellationToken.None);
+
+    /// <summary>The same, for an order that may go on to <see cref="AddAsync"/>.</summary>
+    public async ValueTask<Payment?> FindOrderedAsync(string id)
+    {
+        var found = _isCurrent && _underWay.ById.TryGetValue(id, out var known) ? known : await _lookups.AskAsync(id);
+        return found?.Id == id ? found : null;
+    }
 
     /// <summary>A payment that the running command has seen before.</summary>
     public async ValueTask<Payment> GetAsync(string id) => (await FindAsync(id)).StillStored();
@@ -81,15 +89,18 @@ internal sealed partial class AccountLedger(IWalletStore store, WalletAccount ac
     /// Adds a payment, which is made of the ledger as it is under the lock; where its id is taken, answers the one that has it.
     /// </summary>
     public Task<Outcome<Payment>> AddAsync(string id, Func<Outcome<Payment>> make) =>
-        DecideAsync<Outcome<Payment>>(async () =>
-        {
-            var known = await store.FindPaymentInAnyCaseAsync(Account.Name, id, CancellationToken.None);
-            if (known is not null && known.Id != id)
-                return (WalletNames.Twin(id, known.Id), []);
-            if (known is { FreesId: false })
-                return (known, []);
-            return make().Is(out var payment, out var refusal) ? (payment, [payment]) : (refusal, []);
-        });
+        DecideInGroupAsync<Outcome<Payment>>(
+            [id],
+            () => _lookups.RecallAsync(id),
+            known =>
+            {
+                if (known is not null && known.Id != id)
+                    return (WalletNames.Twin(id, known.Id), []);
+                if (known is { FreesId: false })
+                    return (known, []);
+                return make().Is(out var payment, out var refusal) ? (payment, [payment]) : (refusal, []);
+            }
+        );
 
     /// <summary>Gives an id the payment that is made of what it has under the lock, ended or not.</summary>
     public Task<Outcome<Payment>> AdoptAsync(string id, Func<Payment?, Outcome<Payment>> make) =>
@@ -105,37 +116,34 @@ internal sealed partial class AccountLedger(IWalletStore store, WalletAccount ac
 
     /// <summary>Changes a payment as it is under the lock, unless it has ended.</summary>
     public Task<Payment> ChangeAsync(string id, Func<Payment, Payment> change) =>
-        DecideAsync<Payment>(async () =>
-        {
-            var before = await GetAsync(id);
-            var changed = before.UnlessEnded(change);
-            if (changed == before)
-                return (before, []);
-            var after = Moved(before, changed);
-            return (after, [after]);
-        });
+        DecideInGroupAsync<Payment>(
+            [id],
+            () => FindAsync(id),
+            found =>
+            {
+                var before = found.StillStored();
+                var changed = before.UnlessEnded(change);
+                if (changed == before)
+                    return (before, []);
+                var after = Moved(before, changed);
+                return (after, [after]);
+            }
+        );
 
     /// <summary>Changes several in one commit. One that has changed since it was looked at is left for the next look.</summary>
     public Task ChangeAsync(IReadOnlyList<(Payment Before, Payment After)> changes) =>
-        DecideAsync(() =>
-            Task.FromResult<(bool, Payment[])>(
-                (
-                    true,
-                    [
-                        .. changes
-                            .Where(change =>
-                                change.After != change.Before
-                                && ReferenceEquals(_underWay.ById.GetValueOrDefault(change.Before.Id), change.Before)
-                            )
-                            .Select(change => Moved(change.Before, change.After)),
-                    ]
-                )
-            )
-        );
+        ChangeAsync([
+            .. changes
+                .Where(change => change.After != change.Before)
+                .Select(
+                    (string, Func<Payment, Payment>) (change) =>
+                        (change.Before.Id, current => ReferenceEquals(current, change.Before) ? change.After : current)
+                ),
+        ]);
 
     /// <summary>Changes several in one commit, each as it is under the lock, unless it has ended.</summary>
     public Task ChangeAsync(IReadOnlyList<(string Id, Func<Payment, Payment> Change)> changes) =>
-        DecideAsync(() =>
+        DecideInGroupAsync(changes.Select(change => change.Id), () =>
         {
             var changed =
                 from change in changes
@@ -144,7 +152,7 @@ internal sealed partial class AccountLedger(IWalletStore store, WalletAccount ac
                 let after = change.Change(before)
                 where after != before
                 select Moved(before, after);
-            return Task.FromResult<(bool, Payment[])>((true, [.. changed]));
+            return [.. changed];
         });
 
     /// <summary>Changes the account alone, as it is under the lock.</summary>
@@ -217,18 +225,20 @@ internal sealed partial class AccountLedger(IWalletStore store, WalletAccount ac
     }
 
     private Task<T> CommitLockedAsync<T>(Func<Task<(T Answer, WalletAccount Account, Payment[] Changed)>> decide) =>
-        _lock.TakeAsync(async () =>
-        {
-            for (var tried = 0; tried < Tries; tried++)
-            {
-                await LoadAsync();
-                var (answer, next, changed) = await decide();
-                if ((changed.Length == 0 && next == Account) || await CommitAsync(new(next, changed)))
-                    return answer;
-            }
+        _lock.TakeAsync(() => CommitDecidedAsync(decide));
 
-            throw new InconsistentStateException($"Another activation keeps changing the account '{Account.Name}'.");
-        });
+    private async Task<T> CommitDecidedAsync<T>(Func<Task<(T Answer, WalletAccount Account, Payment[] Changed)>> decide)
+    {
+        for (var tried = 0; tried < Tries; tried++)
+        {
+            await LoadAsync();
+            var (answer, next, changed) = await decide();
+            if ((changed.Length == 0 && next == Account) || await CommitAsync(new(next, changed)))
+                return answer;
+        }
+
+        throw new InconsistentStateException($"Another activation keeps changing the account '{Account.Name}'.");
+    }
 
     private async Task<bool> CommitAsync(AccountChange change)
     {
@@ -245,12 +255,13 @@ internal sealed partial class AccountLedger(IWalletStore store, WalletAccount ac
         WalletAccount? stored = null;
         try
         {
-            stored = await store.CommitAsync(change with { Events = events });
+            stored = await (_committing = store.CommitAsync(change with { Events = events }));
         }
         finally
         {
             // After a fault, too: perhaps the answer was lost, not the write.
             _isCurrent = stored is not null;
+            _committing = null;
         }
 
         if (stored is null)
@@ -261,10 +272,25 @@ internal sealed partial class AccountLedger(IWalletStore store, WalletAccount ac
         foreach (var payment in changed)
         {
             TrackSignature(payment);
+            _lookups.Forget(payment.Id);
             _underWay.Put(payment);
         }
 
         return true;
+    }
+
+    private async Task<bool> IsStoredAsync()
+    {
+        var known = Account.Version;
+        var stored = await store.FindVersionAsync(Account.Name, CancellationToken.None);
+        if (stored == known || stored == Account.Version)
+            return true;
+        if (_committing is not { } own)
+            return false;
+
+        // The database shows a commit before its answer has come.
+        await Task.WhenAny(own);
+        return own.IsCompletedSuccessfully && await own is { } written && written.Version == stored;
     }
 
     // The account first: where its payments are newer than it, the next commit fails.
@@ -277,6 +303,7 @@ internal sealed partial class AccountLedger(IWalletStore store, WalletAccount ac
         Account = stored;
         Draft = new LedgerDraft(stored.Ledger ?? new());
         Unnoted.Clear();
+        _lookups.Clear();
         Surprises++;
         _underWay = new PaymentsUnderWay(payments);
         _isCurrent = true;

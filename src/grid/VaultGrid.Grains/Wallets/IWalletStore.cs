@@ -26,6 +26,9 @@ public interface IWalletStore
     /// <summary>One account.</summary>
     Task<WalletAccount?> FindAccountAsync(string name, CancellationToken cancellationToken);
 
+    /// <summary>Its version alone.</summary>
+    Task<long?> FindVersionAsync(string name, CancellationToken cancellationToken);
+
     /// <summary>Accounts in order of name, without the hidden ones of deposit addresses.</summary>
     Task<IReadOnlyList<WalletAccount>> ListAccountsAsync(string after, int limit, CancellationToken cancellationToken);
 

@@ -152,8 +152,8 @@ internal sealed partial class PaymentSigning(
             await CloseAsync(payment, version, done);
     }
 
-    /// <summary>Takes a signature that the caller brings.</summary>
-    public async Task<Outcome<Payment>> AcceptAsync(Payment payment, ReadOnlyMemory<byte> bytes)
+    /// <summary>Takes a signature that the caller brings, with the own call that made it where that names gaps.</summary>
+    public async Task<Outcome<Payment>> AcceptAsync(Payment payment, ReadOnlyMemory<byte> bytes, ReadOnlyMemory<byte> call)
     {
         if (payment.Batch?.Carrier is not null)
             return new Refusal(RefusalCode.WalletSignature, "a batch's transaction is signed under its approvals, and not brought");
@@ -171,7 +171,7 @@ internal sealed partial class PaymentSigning(
             // A nonce was given after all strangers below it were known. Coins exclude only a stranger that spent the same.
             if (payment.Nonce is null && await strangers.HoldAsync(payment, signed.Hash) is { } held)
                 return held;
-            payment = await StoreSignatureAsync(payment, signed);
+            payment = await StoreSignatureAsync(payment, signed, call);
             if (payment.LastSigned()?.Hash == signed.Hash)
                 return payment;
         }
@@ -328,8 +328,12 @@ internal sealed partial class PaymentSigning(
             ? await MarkPerhapsSignedAsync(payment, version)
             : await ledger.GetAsync(payment.Id);
 
-    private Task<Payment> StoreSignatureAsync(Payment payment, PaymentVersion signed) =>
-        ledger.ChangeAsync(payment.Id, current => current.WithSignature(signed, version => Nonces.NonceOf(version)));
+    private Task<Payment> StoreSignatureAsync(Payment payment, PaymentVersion signed, ReadOnlyMemory<byte> call = default) =>
+        ledger.ChangeAsync(payment.Id, current =>
+        {
+            var next = current.WithSignature(signed, version => Nonces.NonceOf(version));
+            return current.Awaits(signed) && GapPermit.IsCallFor(current, call) ? GapPermit.Keep(next, call) : next;
+        });
 
     private Task<Payment> MarkPerhapsSignedAsync(Payment payment, PaymentVersion version) =>
         ledger.ChangeAsync(payment.Id, current => current.Awaits(version) ? current.PerhapsSigned() : current);

@@ -31,12 +31,17 @@ internal sealed class PaymentsUnderWay
     /// <summary>At least all that have this nonce or a higher one.</summary>
     public IReadOnlyCollection<Payment> From(ulong nonce) => nonce >= _includedBelow ? Open : All;
 
+    public void Remove(string id)
+    {
+        (_listed, _listedOpen) = (null, null);
+        _all.Remove(id);
+        _open.Remove(id);
+    }
+
     /// <summary>Takes a payment's next state.</summary>
     public void Put(Payment payment)
     {
-        (_listed, _listedOpen) = (null, null);
-        _all.Remove(payment.Id);
-        _open.Remove(payment.Id);
+        Remove(payment.Id);
         if (payment.HasEnded())
             return;
         _all[payment.Id] = payment;

@@ -9,6 +9,34 @@ namespace VaultGrid.Silo.Wallets;
 /// <summary>Accounts and payments as rows: each is its record in the form of grain state, beside the columns that it is found by.</summary>
 internal sealed class WalletStore(ISqlTables tables, IGrainStorageSerializer serializer) : IWalletStore
 {
+    private static readonly SqlInsert Payments = new(
+        "wallet_payment (account, id, number, state, under_way, booked_to, final_block, record)",
+        "@account, @id, @number, @state, @under_way, @booked_to, NULLIF(@final_block, -1), @record",
+        """
+        ON CONFLICT (account, id) DO UPDATE
+        SET number = excluded.number, state = excluded.state, under_way = excluded.under_way,
+            booked_to = excluded.booked_to, final_block = excluded.final_block, record = excluded.record
+        """
+    );
+
+    private static readonly SqlInsert Batches = new(
+        "wallet_batch (account, id, record)",
+        "@account, lower(@id), @record",
+        "ON CONFLICT (account, id) DO UPDATE SET record = excluded.record"
+    );
+
+    private static readonly SqlInsert Transactions = new(
+        "wallet_transaction (chain, hash, account)",
+        "@chain, @hash, @account",
+        SqlInsert.KeepFirst
+    );
+
+    private static readonly SqlInsert Requests = new(
+        "wallet_request (request, account, number)",
+        "@request, @account, @number",
+        SqlInsert.KeepFirst
+    );
+
     public Task AddAsync(WalletAccount account, string place) =>
         tables.TryWriteAsync(
             new(
@@ -38,7 +66,9 @@ internal sealed class WalletStore(ISqlTables tables, IGrainStorageSerializer ser
         );
         List<SqlStatement> statements =
         [
-            .. change.Payments.SelectMany(payment => Statements(payment, change.Noted.Contains(payment.Id))),
+            .. change
+                .Payments.GroupBy(payment => payment.Id, (_, states) => states.Last())
+                .SelectMany(payment => Statements(payment, change.Noted.Contains(payment.Id))),
             .. Statements(change.Batch),
             .. change.Notes.Select(NoteRows.Insert),
             .. change.Events.Select(news => EventRows.Insert(news, serializer)),
@@ -81,6 +111,12 @@ internal sealed class WalletStore(ISqlTables tables, IGrainStorageSerializer ser
 
     public Task<WalletAccount?> FindAccountAsync(string name, CancellationToken cancellationToken) =>
         OneAsync<WalletAccount>(new("SELECT record FROM wallet_account WHERE name = @name", ("@name", name)), cancellationToken);
+
+    public async Task<long?> FindVersionAsync(string name, CancellationToken cancellationToken)
+    {
+        var query = new SqlStatement("SELECT version FROM wallet_account WHERE name = @name", ("@name", name));
+        return await tables.ListAsync(query, row => row.GetInt64(0), cancellationToken) is [var version] ? version : null;
+    }
 
     public Task<IReadOnlyList<WalletAccount>> ListAccountsAsync(string after, int limit, CancellationToken cancellationToken) =>
         AllAsync<WalletAccount>(
@@ -199,38 +235,18 @@ internal sealed class WalletStore(ISqlTables tables, IGrainStorageSerializer ser
     private static (string, object?) BookedTo(string account) => ("@booked_to", account.Split('_')[0]);
 
     private static SqlStatement Claim(string chain, string hash, string account) =>
-        new(
-            "INSERT INTO wallet_transaction (chain, hash, account) VALUES (@chain, @hash, @account) ON CONFLICT DO NOTHING",
-            ("@chain", chain),
-            ("@hash", hash),
-            ("@account", account)
-        );
+        Transactions.Row(("@chain", chain), ("@hash", hash), ("@account", account));
 
     private IEnumerable<SqlStatement> Statements(PayoutBatch? batch)
     {
         if (batch is null)
             yield break;
-        yield return new(
-            """
-            INSERT INTO wallet_batch (account, id, record) VALUES (@account, lower(@id), @record)
-            ON CONFLICT (account, id) DO UPDATE SET record = excluded.record
-            """,
-            ("@account", batch.Account),
-            ("@id", batch.Id),
-            Record(batch)
-        );
+        yield return Batches.Row(("@account", batch.Account), ("@id", batch.Id), Record(batch));
     }
 
     private IEnumerable<SqlStatement> Statements(Payment payment, bool isNoted)
     {
-        yield return new(
-            """
-            INSERT INTO wallet_payment (account, id, number, state, under_way, booked_to, final_block, record)
-            VALUES (@account, @id, @number, @state, @under_way, @booked_to, NULLIF(@final_block, -1), @record)
-            ON CONFLICT (account, id) DO UPDATE
-            SET number = excluded.number, state = excluded.state, under_way = excluded.under_way,
-                booked_to = excluded.booked_to, final_block = excluded.final_block, record = excluded.record
-            """,
+        yield return Payments.Row(
             ("@account", payment.Account),
             ("@id", payment.Id),
             ("@number", payment.Number),
@@ -260,12 +276,7 @@ internal sealed class WalletStore(ISqlTables tables, IGrainStorageSerializer ser
         // A batch's request leads to its first payout.
         if (payment is { Batch: { } batch, Versions.Length: 1 })
             request = batch.Request;
-        yield return new(
-            "INSERT INTO wallet_request (request, account, number) VALUES (@request, @account, @number) ON CONFLICT DO NOTHING",
-            ("@request", request.ToString()),
-            ("@account", payment.Account),
-            ("@number", payment.Number)
-        );
+        yield return Requests.Row(("@request", request.ToString()), ("@account", payment.Account), ("@number", payment.Number));
     }
 
     // What is about to be sent, and what comes back from the journal as sent, by its hash alone.

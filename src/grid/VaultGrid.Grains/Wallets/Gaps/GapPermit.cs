@@ -27,16 +27,21 @@ internal sealed record GapPermit(ReadOnlyMemory<byte> Bytes, SignRequest Request
             ? In(filler.Request, filler.Approved)
             : null;
 
-    /// <summary>True where a payment was offered gaps, and this is a call for its transaction that names some.</summary>
+    /// <summary>True where an unsigned payment was offered gaps, and this is a call for its transaction that names some.</summary>
     public static bool IsCallFor(Payment payment, ReadOnlyMemory<byte> call) =>
         payment.OfferedGaps is not null
+        && payment.NeedsCaller()
         && CallDocument.Is(call.Span)
         && In(call, default)?.Request.Subject is SigningSubject.Document named
         && named.Hash == Hash256.Sha256(payment.Versions[0].Transaction.Span);
 
     /// <summary>The payment with that call. Only enclaves check its signature.</summary>
     public static Payment Keep(Payment payment, ReadOnlyMemory<byte> call) =>
-        payment.NeedsCaller() ? payment with { Versions = [payment.Versions[0] with { Request = call }], NamesGaps = true } : payment;
+        payment with
+        {
+            Versions = [payment.Versions[0] with { Request = call }],
+            NamesGaps = true,
+        };
 
     /// <summary>True where enclaves would still go by it.</summary>
     public bool Holds(PaymentTerms terms, DateTimeOffset now) =>
