@@ -1,9 +1,12 @@
 using System.Text;
 using System.Text.Json;
 using Microsoft.Extensions.DependencyInjection;
+using Npgsql;
+using Orleans.Storage;
 using VaultGrid.Grains.Events;
 using VaultGrid.Grains.Tests.History;
 using VaultGrid.Silo.Events;
+using VaultGrid.Silo.Storage.Postgres;
 using VaultGrid.Silo.Webhooks;
 
 namespace VaultGrid.Grains.Tests.Events;
@@ -13,6 +16,8 @@ namespace VaultGrid.Grains.Tests.Events;
 public sealed class WebhookTests(FeedSite feed) : IAsyncLifetime
 {
     private const string Name = "ledger";
+    private const int Burst = 20;
+    private const int AtOnce = 8;
 
     private readonly Receiver.Inbox _inbox = feed.Receiver.Open($"inbox-{Guid.NewGuid():N}");
 
@@ -149,6 +154,66 @@ public sealed class WebhookTests(FeedSite feed) : IAsyncLifetime
         await UntilAsync(webhook => webhook.Pending == 0);
         await other.StopAsync(Cancellation);
         Assert.Equal((Count, Count), (_inbox.All.Count, _inbox.All.DistinctBy(delivery => delivery.Id).Count()));
+    }
+
+    [Fact]
+    public async Task Events_behind_hanging_tries_go_back_to_the_queue_and_then_arrive_once()
+    {
+        var answer = await HangWithBacklogAsync();
+        await VaultSite.UntilAsync("other silos can take the rest", async () =>
+            await Site.SqlAsync(
+                $"SELECT count(*) FROM webhook_delivery WHERE state = 0 AND tries = 0 AND due < {DateTimeOffset.UtcNow.UtcTicks}"
+            )
+                is (long)(Burst - AtOnce)
+        );
+        Assert.Equal(Burst + AtOnce, _inbox.All.Count);
+
+        answer.SetResult(200);
+        await UntilAsync(webhook => webhook.Pending == 0);
+        Assert.Equal((2 * Burst, 2 * Burst), (_inbox.All.Count, _inbox.All.DistinctBy(delivery => delivery.Id).Count()));
+    }
+
+    [Fact]
+    public async Task Gone_stops_the_events_that_wait_for_their_turn()
+    {
+        (await HangWithBacklogAsync()).SetResult(410);
+        await VaultSite.UntilAsync("the silo holds none", async () =>
+            await Site.SqlAsync($"SELECT count(*) FROM webhook_delivery WHERE tries = 0 AND due >= {DateTimeOffset.UtcNow.UtcTicks}") is 0L
+        );
+        Assert.Equal(Burst + AtOnce, _inbox.All.Count);
+    }
+
+    [Fact]
+    public async Task Page_is_not_taken_after_its_webhook_changed_or_a_failover_lost_its_events()
+    {
+        await Ops.AddAsync(Ledger, Cancellation);
+        var (store, queue) = (Site.Service<WebhookStore>(), Site.Service<DeliveryQueue>());
+        var before = (await store.FindAsync(Name, Cancellation))!;
+        var webhook = before with { Disabled = "a test", Version = before.Version + 1 };
+        Assert.True(await store.SaveAsync(webhook));
+        await RaiseBurstAsync();
+        var from = (string)(await Site.SqlAsync("SELECT reached FROM webhook"))!;
+        var to = FeedCursor.From((await feed.FromNowAsync()).After!).Value;
+
+        Assert.False(await queue.AddAsync(before, from, to.ToString(), []));
+        Assert.False(await queue.AddAsync(webhook, from, (to with { Mark = to.Mark ^ 1 }).ToString(), []));
+        Assert.True(await queue.AddAsync(webhook, from, to.ToString(), []));
+    }
+
+    [Fact]
+    public async Task Event_in_hand_is_not_sent_to_an_owner_who_no_longer_sees_it()
+    {
+        await (await feed.GrantTreasuryAsync("payouts")).Webhooks.AddAsync(Ledger, Cancellation);
+        var query = await feed.FromNowAsync() with { Types = Ledger.Types };
+        await feed.SignOtherAsync();
+        var news = (await Site.Grid.Events.ListAsync(query, Cancellation)).Value.Items[0];
+        var webhook = (await Site.Service<WebhookStore>().FindAsync(Name, Cancellation))!;
+        var taken = new Delivery(webhook.Id, 1, news.Cursor, news.Id, news.Type, Tries: 0, Due: default) { News = news };
+
+        var tried = await Site.Service<WebhookDesk>().TryAsync(webhook, [], taken, Cancellation);
+
+        Assert.StartsWith("not sent", tried?.Result.Problem, StringComparison.Ordinal);
+        Assert.Empty(_inbox.All);
     }
 
     [Fact]
@@ -343,6 +408,26 @@ public sealed class WebhookTests(FeedSite feed) : IAsyncLifetime
         Assert.Equal(["admin/2"], notice.Approved!.Select(admin => admin.Label));
         Assert.Equal(["admin/1", "admin/3"], notice.WaitsFor!.Select(admin => admin.Label));
         Assert.Equal($"https://vault.example/console/#/request/{request.Request.Id}", notice.Link);
+    }
+
+    // The receiver is quick at first, so the silo takes more of the second burst than it can start.
+    private async Task<TaskCompletionSource<int>> HangWithBacklogAsync()
+    {
+        await Ops.AddAsync(Ledger with { Types = ["alarm"] }, Cancellation);
+        await RaiseBurstAsync();
+        await _inbox.UntilAsync(Burst);
+        var answer = new TaskCompletionSource<int>(TaskCreationOptions.RunContinuationsAsynchronously);
+        _inbox.Answer = (_, http) => answer.Task.WaitAsync(http.RequestAborted);
+        await RaiseBurstAsync();
+        await _inbox.UntilAsync(Burst + AtOnce);
+        return answer;
+    }
+
+    private Task RaiseBurstAsync()
+    {
+        var alarm = NewEvent.AlarmRaised(null, 1, DateTimeOffset.UtcNow, new("test", "a test"));
+        var rows = Enumerable.Range(0, Burst).Select(_ => EventRows.Insert(alarm, Site.Service<IGrainStorageSerializer>()));
+        return new PostgresTables(Site.Service<NpgsqlDataSource>()).WriteAsync([.. rows], Cancellation);
     }
 
     private int DisabledInMetric() => Site.Gauge("vaultgrid.webhooks.disabled").Values.Sum();

@@ -11,6 +11,7 @@ internal sealed class FeedHead
     private readonly Grouped<Done, long> _newest;
     private readonly Lock _gate = new();
     private Task<long>? _poll;
+    private volatile bool _wasRead;
 
     public FeedHead(ISqlTables tables, TimeProvider time)
     {
@@ -20,8 +21,23 @@ internal sealed class FeedHead
         _newest = new(time, async askers =>
         {
             var position = (await tables.ListAsync(query, row => row.GetInt64(0), CancellationToken.None))[0];
+            _wasRead = true;
             return [.. askers.Select(_ => position)];
         });
+    }
+
+    /// <summary>An SQL expression that writes nothing: the newest position, or null while events wait to be numbered.</summary>
+    public static string SettledEnd(ISqlTables tables) =>
+        tables.OrdersWrites
+            ? "(SELECT max(position) FROM event_feed)"
+            : "CASE WHEN (SELECT min(arrival) FROM event_outbox) IS NULL THEN (SELECT max(position) FROM event_feed) END";
+
+    /// <summary>Numbers events, unless a reader has done so since the last call.</summary>
+    public async Task KeepUpAsync(CancellationToken cancellationToken)
+    {
+        if (!_wasRead)
+            await CatchUpAsync(cancellationToken);
+        _wasRead = false;
     }
 
     /// <summary>Numbers the events that were committed before this call.</summary>

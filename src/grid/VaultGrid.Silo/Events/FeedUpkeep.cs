@@ -16,7 +16,7 @@ internal sealed partial class FeedUpkeep(
 
     protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
         Task.WhenAll(
-            RepeatAsync(NumberEvery, () => store.Head.CatchUpAsync(stoppingToken), stoppingToken),
+            RepeatAsync(NumberEvery, () => store.Head.KeepUpAsync(stoppingToken), stoppingToken),
             RepeatAsync(RemoveEvery, () => store.RemoveAsync(time.GetUtcNow() - keep, stoppingToken), stoppingToken),
             RepeatAsync(RemoveEvery, () => deliveries.RemoveAsync(time.GetUtcNow() - keep, stoppingToken), stoppingToken)
         );

@@ -1,9 +1,8 @@
-using System.Security.Cryptography;
 using Orleans.Storage;
-using VaultGrid.Client;
 using VaultGrid.Grains;
 using VaultGrid.Silo.Events;
 using VaultGrid.Silo.Storage;
+using VaultGrid.Silo.Storage.Postgres;
 
 namespace VaultGrid.Silo.Webhooks;
 
@@ -11,43 +10,43 @@ namespace VaultGrid.Silo.Webhooks;
 /// The deliveries that all silos work on. Each write names what it has read, so of two silos one loses. A silo takes a delivery by moving
 /// its due time ahead: if the silo dies, the delivery becomes due again.
 /// </summary>
-internal sealed class DeliveryQueue(ISqlTables tables, IGrainStorageSerializer serializer, TimeProvider time)
+internal sealed class DeliveryQueue(ISqlTables tables, IGrainStorageSerializer serializer)
 {
-    private readonly Grouped<SqlStatement[], Done> _endings = new(time, async endings =>
-    {
-        await tables.WriteAsync([.. endings.SelectMany(statements => statements)], CancellationToken.None);
-        return new Done[endings.Count];
-    });
+    private static readonly SqlInsert NewDelivery = new(
+        "webhook_delivery (webhook, position, place, event, type, state, tries, due)",
+        "@webhook, @position, @place, @event, @type, @pending, 0, @due"
+    );
+
+    private readonly EndingRows _rows = new(serializer);
 
     /// <summary>
-    /// Moves a webhook's cursor, and adds the deliveries of the events that it passes. False where it has moved meanwhile.
+    /// Moves a webhook's cursor, and adds the deliveries of the events that it passes. False where the cursor or the webhook has changed
+    /// meanwhile, or a failover has lost the events.
     /// </summary>
-    public Task<bool> AddAsync(Webhook webhook, string from, string to, IEnumerable<GridEvent> events, DateTimeOffset now) =>
-        tables.TryWriteAsync(
-            new("UPDATE webhook SET reached = @to WHERE id = @id AND reached = @from", ("@id", webhook.Id), ("@from", from), ("@to", to)),
-            [
-                .. events.Select(news => new SqlStatement(
-                    """
-                    INSERT INTO webhook_delivery (webhook, position, place, event, type, state, tries, due)
-                    VALUES (@webhook, @position, @place, @event, @type, @pending, 0, @due)
-                    """,
-                    ("@webhook", webhook.Id),
-                    ("@position", FeedCursor.From(news.Cursor).Value.Position),
-                    ("@place", news.Cursor),
-                    ("@event", news.Id),
-                    ("@type", news.Type),
-                    ("@pending", (int)DeliveryState.Pending),
-                    ("@due", now.UtcTicks)
-                )),
-            ],
+    public Task<bool> AddAsync(Webhook webhook, string from, string to, IEnumerable<Delivery> deliveries)
+    {
+        var (position, mark) = FeedCursor.From(to).Value;
+        return tables.TryWriteAsync(
+            new(
+                """
+                UPDATE webhook SET reached = @to WHERE id = @id AND version = @version AND reached = @from
+                    AND EXISTS (SELECT 1 FROM event_feed WHERE position = @position AND mark = @mark)
+                """,
+                ("@id", webhook.Id),
+                ("@version", webhook.Version),
+                ("@from", from),
+                ("@to", to),
+                ("@position", position),
+                ("@mark", mark)
+            ),
+            [.. deliveries.Select(Insert)],
             CancellationToken.None
         );
+    }
 
-    /// <summary>Takes the deliveries that are due first, and keeps other silos off them until about a moment.</summary>
-    public async Task<List<Delivery>> TakeAsync(string webhook, DateTimeOffset now, int limit, DateTimeOffset until)
+    /// <summary>Takes the deliveries that are due first. Their new due time tells them from those of another silo.</summary>
+    public async Task<List<Delivery>> TakeAsync(string webhook, DateTimeOffset now, int limit, DateTimeOffset due)
     {
-        // The due time tells this silo's deliveries from another's.
-        var due = until.AddTicks(RandomNumberGenerator.GetInt32((int)TimeSpan.TicksPerMillisecond));
         (string, object?)[] taken = [("@webhook", webhook), ("@pending", (int)DeliveryState.Pending), ("@due", due.UtcTicks)];
         var taking = new SqlStatement(
             """
@@ -73,21 +72,16 @@ internal sealed class DeliveryQueue(ISqlTables tables, IGrainStorageSerializer s
         );
     }
 
-    /// <summary>Records a try. A delivery that was resent or taken by another silo meanwhile stays as that left it.</summary>
-    public async Task FinishAsync(Delivery taken, WebhookTryReport tried)
-    {
-        var state = tried switch
-        {
-            { Problem: null } => DeliveryState.Arrived,
-            { Next: null } => DeliveryState.Failed,
-            _ => DeliveryState.Pending,
-        };
-        await _endings.AskAsync([Change(taken, state, tried.Number, tried.Next ?? tried.Started), Insert(taken.Webhook, tried)]);
-    }
+    /// <summary>Records tries. A delivery that was resent or taken by another silo meanwhile stays as that left it.</summary>
+    public Task FinishAsync(List<DeliveryEnding> endings) =>
+        tables.WriteAsync(
+            [.. tables is PostgresTables ? _rows.Together(endings) : endings.SelectMany(_rows.OneByOne)],
+            CancellationToken.None
+        );
 
     /// <summary>Records a try that belongs to no delivery.</summary>
     public Task RecordAsync(Webhook webhook, WebhookTryReport tried) =>
-        tables.WriteAsync([Insert(webhook.Id, tried)], CancellationToken.None);
+        tables.WriteAsync([_rows.Insert(webhook.Id, tried)], CancellationToken.None);
 
     /// <summary>Removes the tries before a moment, and the deliveries that had ended by then.</summary>
     public Task RemoveAsync(DateTimeOffset before, CancellationToken cancellationToken) =>
@@ -104,26 +98,14 @@ internal sealed class DeliveryQueue(ISqlTables tables, IGrainStorageSerializer s
             cancellationToken
         );
 
-    private SqlStatement Insert(string webhook, WebhookTryReport tried) =>
-        new(
-            "INSERT INTO webhook_try (webhook, started, record) VALUES (@webhook, @started, @record)",
-            ("@webhook", webhook),
-            ("@started", tried.Started.UtcTicks),
-            ("@record", serializer.Serialize(tried).ToArray())
-        );
-
-    private static SqlStatement Change(Delivery delivery, DeliveryState state, int tries, DateTimeOffset due) =>
-        new(
-            """
-            UPDATE webhook_delivery SET state = @state, tries = @tries, due = @due
-            WHERE webhook = @webhook AND position = @position AND state = @pending AND due = @read
-            """,
-            ("@state", (int)state),
-            ("@tries", tries),
-            ("@due", due.UtcTicks),
+    private static SqlStatement Insert(Delivery delivery) =>
+        NewDelivery.Row(
             ("@webhook", delivery.Webhook),
             ("@position", delivery.Position),
+            ("@place", delivery.Cursor),
+            ("@event", delivery.Event),
+            ("@type", delivery.Type),
             ("@pending", (int)DeliveryState.Pending),
-            ("@read", delivery.Due.UtcTicks)
+            ("@due", delivery.Due.UtcTicks)
         );
 }

@@ -3,73 +3,137 @@ using VaultGrid.Grains;
 namespace VaultGrid.Silo.Webhooks;
 
 /// <summary>
-/// Works off one webhook's due deliveries on this silo. Several are under way at once, and each has its own retries, so one that fails or
-/// hangs holds back no other.
+/// Makes the tries of the deliveries that this silo has taken for one webhook. Several are under way at once, so one that fails or hangs
+/// holds back no other. For a quick receiver more are taken than can start, and those that don't start soon go back to the queue.
 /// </summary>
-internal sealed class WebhookCourier(WebhookStore store, WebhookDesk desk, WebhookSeal seal, TimeProvider time)
+internal sealed class WebhookCourier(WebhookDesk desk, DeliveryEndings endings, TimeProvider time) : IDisposable
 {
     private const int AtOnce = 8;
+    private const int MostTurnsAhead = 15;
 
-    private static readonly TimeSpan LookEvery = TimeSpan.FromMilliseconds(200);
-    private static readonly TimeSpan Gathering = TimeSpan.FromMilliseconds(20);
+    private static readonly TimeSpan LongestHold = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan SlowPause = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan LongestPause = TimeSpan.FromMinutes(1);
+
+    private readonly SemaphoreSlim _slots = new(AtOnce);
+    private readonly Lock _gate = new();
+    private int _held;
+    private int _turnsAhead;
+    private int _recalls;
 
     // Set while the receiver says that it is overloaded: one try starts at a time, and none before this moment.
     private DateTimeOffset? _slowUntil;
 
-    /// <summary>Ends when nothing is due and nothing is under way.</summary>
-    public async Task RunAsync(Webhook known, CancellationToken cancellationToken)
+    /// <summary>How many more deliveries are likely to start in time.</summary>
+    public int Room
     {
-        var underWay = new List<Task<PostResult?>>();
-        try
+        get
         {
-            while (await StartDueAsync(known, underWay, cancellationToken) || underWay.Count > 0)
+            lock (_gate)
             {
-                // Tries that end together share their trips to the database.
-                await Task.WhenAny([.. underWay, Task.Delay(LookEvery, time, cancellationToken)]);
-                await Task.WhenAny(Task.WhenAll(underWay), Task.Delay(Gathering, time, cancellationToken));
-                cancellationToken.ThrowIfCancellationRequested();
-                foreach (var ended in underWay.FindAll(task => task.IsCompleted))
-                {
-                    underWay.Remove(ended);
-                    Heed(await ended);
-                }
+                if (_slowUntil is { } until)
+                    return time.GetUtcNow() < until || _held >= AtOnce ? 0 : 1;
+                return Math.Max(0, (AtOnce * (1 + _turnsAhead)) - _held);
             }
         }
-        finally
+    }
+
+    /// <summary>Waits until another try could start.</summary>
+    public async Task WaitForSlotAsync(CancellationToken cancellationToken)
+    {
+        await _slots.WaitAsync(cancellationToken);
+        _slots.Release();
+    }
+
+    /// <summary>Starts the tries in their order, with the webhook's opened secrets. Ends when all are recorded.</summary>
+    public async Task CarryAsync(Webhook webhook, Webhook opened, IReadOnlyList<Delivery> taken, CancellationToken cancellationToken)
+    {
+        using var hold = new CancellationTokenSource(LongestHold, time);
+        var recalls = Hold(taken.Count);
+        await Task.WhenAll(taken.Select(DeliverAsync));
+
+        async Task DeliverAsync(Delivery delivery)
         {
-            await ((Task)Task.WhenAll(underWay)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            if (await TryInTurnAsync(delivery) is { } ending)
+                await endings.RecordAsync(ending, cancellationToken);
+        }
+
+        async Task<DeliveryEnding?> TryInTurnAsync(Delivery delivery)
+        {
+            var slot = _slots.WaitAsync(hold.Token);
+            await slot.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            var started = time.GetTimestamp();
+            try
+            {
+                if (slot.IsCanceled || cancellationToken.IsCancellationRequested || !MayStart(recalls))
+                    return GiveBack(delivery);
+                if (await desk.TryAsync(webhook, opened.Keys, delivery, cancellationToken) is not var (result, report))
+                    return null;
+                Heed(result, time.GetElapsedTime(started));
+                return new DeliveryEnding(delivery, report);
+            }
+            finally
+            {
+                lock (_gate)
+                    _held--;
+                if (!slot.IsCanceled)
+                    _slots.Release();
+            }
         }
     }
 
-    // The webhook is read anew each time: it may have been removed, disabled, or given another secret.
-    private async Task<bool> StartDueAsync(Webhook known, List<Task<PostResult?>> underWay, CancellationToken cancellationToken)
+    /// <summary>Starts none of the deliveries that wait now, because their webhook has changed.</summary>
+    public void Recall()
     {
-        var now = time.GetUtcNow();
-        if (underWay.Count == AtOnce || now < _slowUntil)
-            return false;
-        if (await store.FindAsync(known.Name, cancellationToken) is not { Disabled: null } webhook || webhook.Id != known.Id)
-            return false;
-
-        if (seal.Open(webhook) is not { } opened)
-            return false;
-        var due = await desk.TakeAsync(webhook, _slowUntil is null ? AtOnce - underWay.Count : 1);
-        if (due.Count == 0)
-            return false;
-        foreach (var taken in due)
-            underWay.Add(desk.TryAsync(webhook, opened.Keys, taken, cancellationToken));
-        if (_slowUntil is not null)
-            _slowUntil = now + SlowPause;
-        return true;
+        lock (_gate)
+            _recalls++;
     }
 
-    private void Heed(PostResult? result)
+    public void Dispose() => _slots.Dispose();
+
+    // Gives the number of recalls so far.
+    private int Hold(int count)
     {
-        if (result is { Problem: null })
-            _slowUntil = null;
-        else if (result is { Status: 429 or 502 or 504 } or { Status: 503, RetryAfter: not null })
-            _slowUntil =
-                time.GetUtcNow() + TimeSpan.FromTicks(Math.Clamp(result.RetryAfter?.Ticks ?? 0, SlowPause.Ticks, LongestPause.Ticks));
+        lock (_gate)
+        {
+            _held += count;
+            return _recalls;
+        }
+    }
+
+    private bool MayStart(int recalls)
+    {
+        var now = time.GetUtcNow();
+        lock (_gate)
+        {
+            if (recalls != _recalls || now < _slowUntil)
+                return false;
+            if (_slowUntil is not null)
+                _slowUntil = now + SlowPause;
+            return true;
+        }
+    }
+
+    private DeliveryEnding GiveBack(Delivery delivery)
+    {
+        lock (_gate)
+            _turnsAhead = 0;
+        return new DeliveryEnding(delivery, Tried: null);
+    }
+
+    private void Heed(PostResult result, TimeSpan took)
+    {
+        lock (_gate)
+        {
+            // As many as would start within half of their hold, at this pace.
+            _turnsAhead = result.Problem is null ? (int)Math.Min(LongestHold / 2 / took, MostTurnsAhead) : 0;
+            if (result.Problem is null)
+                _slowUntil = null;
+            else if (result.Status == StatusCodes.Status410Gone)
+                _recalls++;
+            else if (result is { Status: 429 or 502 or 504 } or { Status: 503, RetryAfter: not null })
+                _slowUntil =
+                    time.GetUtcNow() + TimeSpan.FromTicks(Math.Clamp(result.RetryAfter?.Ticks ?? 0, SlowPause.Ticks, LongestPause.Ticks));
+        }
     }
 }

@@ -1,8 +1,10 @@
 using System.Collections.Immutable;
+using System.Security.Cryptography;
 using VaultGrid.Client;
 using VaultGrid.Client.Grains;
 using VaultGrid.Grains;
 using VaultGrid.Grains.Webhooks;
+using VaultGrid.Silo.Events;
 
 namespace VaultGrid.Silo.Webhooks;
 
@@ -17,44 +19,53 @@ internal sealed partial class WebhookDesk(
     ILogger<WebhookDesk> logger
 )
 {
-    // For reading the event and recording the try, beside the time that the receiver has.
+    // Fewer events are cheaper to read by their cursors.
+    private const int SmallestPage = 9;
+
+    // For waiting for a turn, reading the event and recording the try, beside the time that the receiver has.
     private static readonly TimeSpan Margin = TimeSpan.FromSeconds(5);
 
     private readonly RightsGate _gate = new(grains, time);
     private readonly RetrySchedule _schedule = new(options);
 
-    /// <summary>Adds deliveries for the next page of events. True where there may be more to do at once.</summary>
-    public async Task<bool> CollectAsync(WebhookWork work, CancellationToken cancellationToken)
+    /// <summary>Adds deliveries for the next page of events, and in the same commit takes as many as there is room for.</summary>
+    public async Task<(List<Delivery> Taken, bool HasMore)> CollectAsync(WebhookWork work, int room, CancellationToken cancellationToken)
     {
         var webhook = work.Webhook;
-        var query = new EventQuery
-        {
-            After = work.Reached,
-            Limit = PageQuery.LimitMax,
-            Types = webhook.Types,
-            Account = webhook.Account,
-        };
+        var query = QueryOf(webhook, work.Reached, PageQuery.LimitMax);
         var answer = await FeedOf(webhook).ListAsync(query, cancellationToken);
         if (answer.Refusal?.Code is RefusalCode.CursorExpired or RefusalCode.CursorUnknown)
             await SkipGapAsync(work, query, cancellationToken);
         else if (answer.Refusal?.Code.IsRetriable() is not true && answer.Refusal?.Detail != webhook.Paused)
             await store.SaveAsync(webhook with { Paused = answer.Refusal?.Detail, Version = webhook.Version + 1 });
 
-        return answer.Is(out var page, out _)
-            && page.Next != work.Reached
-            && await queue.AddAsync(webhook, work.Reached, page.Next, page.Items, time.GetUtcNow())
-            && (page.More || page.Items.Count > 0);
+        if (!answer.Is(out var page, out _) || page.Next == work.Reached)
+            return ([], false);
+
+        var taken = DeliveriesOf(webhook, page.Items.Take(room), EndOfLease());
+        var left = DeliveriesOf(webhook, page.Items.Skip(room), time.GetUtcNow());
+        return await queue.AddAsync(webhook, work.Reached, page.Next, [.. taken, .. left])
+            ? (taken, page.More || left.Count > 0)
+            : ([], false);
     }
 
     /// <summary>Takes due deliveries for the time of one try.</summary>
-    public Task<List<Delivery>> TakeAsync(Webhook webhook, int limit)
+    public async Task<List<Delivery>> TakeAsync(Webhook webhook, int limit, CancellationToken cancellationToken)
     {
-        var now = time.GetUtcNow();
-        return queue.TakeAsync(webhook.Id, now, limit, until: now + options.Timeout + Margin);
+        var taken = await queue.TakeAsync(webhook.Id, time.GetUtcNow(), limit, EndOfLease());
+        if (taken.Count < SmallestPage)
+            return taken;
+
+        // The events of a backlog follow each other, so one page has most of them.
+        var query = QueryOf(webhook, taken[0].Cursor, taken.Count - 1);
+        if (!(await FeedOf(webhook).ListAsync(query, cancellationToken)).Is(out var page, out _))
+            return taken;
+        var events = page.Items.ToDictionary(news => news.Cursor);
+        return taken.ConvertAll(delivery => delivery with { News = events.GetValueOrDefault(delivery.Cursor) });
     }
 
-    /// <summary>Makes one try, and records it. Null where none was made: the delivery then becomes due again by itself.</summary>
-    public async Task<PostResult?> TryAsync(
+    /// <summary>Makes one try. Null where none was made: the delivery then becomes due again by itself.</summary>
+    public async Task<(PostResult Result, WebhookTryReport Report)?> TryAsync(
         Webhook webhook,
         ImmutableArray<WebhookKey> opened,
         Delivery taken,
@@ -62,7 +73,9 @@ internal sealed partial class WebhookDesk(
     )
     {
         var (started, number) = (time.GetUtcNow(), taken.Tries + 1);
-        var found = await FeedOf(webhook).GetAsync(taken.Cursor, cancellationToken);
+        var found = taken.News is { } read
+            ? await _gate.CheckEventAsync(webhook.Owner, read, cancellationToken)
+            : await FeedOf(webhook).GetAsync(taken.Cursor, cancellationToken);
         if (found.Is(out var bare, out _))
             found = await RequestNotices.AddAsync(bare, GridOf(webhook), options.ConsoleUrl, cancellationToken);
         if (found.Refusal?.Code.IsRetriable() is true)
@@ -79,11 +92,30 @@ internal sealed partial class WebhookDesk(
         var isGone = refusal?.Code is RefusalCode.CursorExpired or RefusalCode.CursorUnknown;
         var next = result.Problem is null || isGone ? null : ended + _schedule.After(number, result.RetryAfter);
         var milliseconds = (long)(ended - started).TotalMilliseconds;
-        await queue.FinishAsync(taken, new(taken.Event, taken.Type, number, started, milliseconds, result.Status, result.Problem, next));
         if (result.Problem is { } problem && next is null)
             LogGivenUp(logger, taken.Event, webhook.Name, problem);
-        return result;
+        return (result, new(taken.Event, taken.Type, number, started, milliseconds, result.Status, result.Problem, next));
     }
+
+    private static EventQuery QueryOf(Webhook webhook, string after, int limit) =>
+        new()
+        {
+            After = after,
+            Limit = limit,
+            Types = webhook.Types,
+            Account = webhook.Account,
+        };
+
+    private static List<Delivery> DeliveriesOf(Webhook webhook, IEnumerable<GridEvent> events, DateTimeOffset due) =>
+        [
+            .. from news in events
+            let position = FeedCursor.From(news.Cursor).Value.Position
+            select new Delivery(webhook.Id, position, news.Cursor, news.Id, news.Type, Tries: 0, due) { News = news },
+        ];
+
+    // The random ticks tell this silo's deliveries from another's.
+    private DateTimeOffset EndOfLease() =>
+        (time.GetUtcNow() + options.Timeout + Margin).AddTicks(RandomNumberGenerator.GetInt32((int)TimeSpan.TicksPerMillisecond));
 
     private IVaultGrid GridOf(Webhook webhook) => _gate.For(webhook.Owner);
 
@@ -94,19 +126,16 @@ internal sealed partial class WebhookDesk(
     {
         if (!(await FeedOf(work.Webhook).ListAsync(query with { After = null }, cancellationToken)).Is(out var oldest, out _))
             return;
-        if (
-            await DisableAsync(
-                work.Webhook,
-                "events were removed before it got them; once enabled, it goes on with the oldest that were kept"
-            )
-        )
-            await queue.AddAsync(work.Webhook, work.Reached, oldest.Next, oldest.Items, time.GetUtcNow());
+        const string Why = "events were removed before it got them; once enabled, it goes on with the oldest that were kept";
+        if (await DisableAsync(work.Webhook, Why) is { } disabled)
+            await queue.AddAsync(disabled, work.Reached, oldest.Next, DeliveriesOf(disabled, oldest.Items, time.GetUtcNow()));
     }
 
-    private Task<bool> DisableAsync(Webhook webhook, string why)
+    // Null where the webhook has changed meanwhile.
+    private async Task<Webhook?> DisableAsync(Webhook webhook, string why)
     {
         var disabled = webhook with { Disabled = why, Version = webhook.Version + 1 };
-        return store.SaveAsync(disabled, WebhookAlarms.Raised(webhook, why, time.GetUtcNow()));
+        return await store.SaveAsync(disabled, WebhookAlarms.Raised(webhook, why, time.GetUtcNow())) ? disabled : null;
     }
 
     [LoggerMessage(EventId = 7311, Level = LogLevel.Warning, Message = "Event {Event} was given up for webhook {Webhook}: {Problem}")]

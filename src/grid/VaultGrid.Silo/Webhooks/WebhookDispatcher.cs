@@ -1,5 +1,4 @@
 using System.Diagnostics.Metrics;
-using VaultGrid.Silo.Events;
 using VaultGrid.Silo.Hosting;
 
 namespace VaultGrid.Silo.Webhooks;
@@ -9,9 +8,9 @@ namespace VaultGrid.Silo.Webhooks;
 /// none waits for another webhook.
 /// </summary>
 internal sealed partial class WebhookDispatcher(
-    EventStore feed,
     WebhookStore store,
     WebhookDesk desk,
+    DeliveryQueue queue,
     WebhookSeal seal,
     SiloOptions silo,
     TimeProvider time,
@@ -22,12 +21,13 @@ internal sealed partial class WebhookDispatcher(
     private static readonly TimeSpan BusyPause = TimeSpan.FromMilliseconds(200);
     private static readonly TimeSpan IdlePause = TimeSpan.FromSeconds(2);
 
-    private readonly Dictionary<string, Worker> _workers = [];
+    private readonly Dictionary<string, WebhookWorker> _workers = [];
+    private readonly DeliveryEndings _endings = new(queue, time);
 
     // With SQLite there is no other silo to wait for.
     private readonly WebhookSecrets _secrets = new(store, seal, time, TimeSpan.FromSeconds(silo.Storage.Kind == "sqlite" ? 0 : 30));
 
-    // Set by a worker that has added deliveries, so that they don't wait for the next round.
+    // Set by a worker that has left work, so that this doesn't wait for the next round.
     private volatile TaskCompletionSource _news = new();
     private volatile int _disabled;
     private bool _isFailing;
@@ -51,7 +51,11 @@ internal sealed partial class WebhookDispatcher(
             isEarly = await (isEarly ? Task.WhenAny([pause]) : Task.WhenAny(_news.Task, pause)) != pause;
         }
 
-        await Task.WhenAll(_workers.Values.SelectMany(worker => (Task[])[worker.Collecting, worker.Delivering]));
+        foreach (var worker in _workers.Values)
+        {
+            await worker.WaitUntilIdleAsync();
+            worker.Dispose();
+        }
     }
 
     // False where no webhook is enabled, or the database can't be read.
@@ -63,15 +67,15 @@ internal sealed partial class WebhookDispatcher(
             var signable = await _secrets.TendAsync(all.Select(work => work.Webhook));
             var enabled = all.FindAll(work => work.Webhook.Disabled is null);
             _disabled = all.Count - enabled.Count;
-            var head = enabled.Count > 0 ? await feed.Head.CatchUpAsync(stoppingToken) : 0;
             foreach (var (id, worker) in _workers.Where(known => !enabled.Exists(work => work.Webhook.Id == known.Key)).ToList())
             {
-                if (worker.Collecting.IsCompleted && worker.Delivering.IsCompleted)
-                    _workers.Remove(id);
+                worker.Recall();
+                if (worker.IsIdle && _workers.Remove(id))
+                    worker.Dispose();
             }
 
             foreach (var work in enabled.Where(work => signable.Contains(work.Webhook.Id)))
-                Start(work, head, stoppingToken);
+                Start(work, stoppingToken);
             _isFailing = false;
             return enabled.Count > 0;
         }
@@ -84,49 +88,13 @@ internal sealed partial class WebhookDispatcher(
         }
     }
 
-    private void Start(WebhookWork work, long head, CancellationToken stoppingToken)
+    private void Start(WebhookWork work, CancellationToken stoppingToken)
     {
         if (!_workers.TryGetValue(work.Webhook.Id, out var worker))
-            _workers[work.Webhook.Id] = worker = new Worker(new WebhookCourier(store, desk, seal, time));
-        if (worker.Collecting.IsCompleted && FeedCursor.From(work.Reached).Value.Position != head)
-            worker.Collecting = RunAsync(work, CollectAsync, stoppingToken);
-        if (worker.Delivering.IsCompleted && work.IsDue)
-            worker.Delivering = RunAsync(work, () => worker.Courier.RunAsync(work.Webhook, stoppingToken), stoppingToken);
-
-        async Task CollectAsync()
-        {
-            if (await desk.CollectAsync(work, stoppingToken))
-                _news.TrySetResult();
-        }
-    }
-
-    // A fault of one webhook stops neither the others nor the silo.
-    private async Task RunAsync(WebhookWork work, Func<Task> step, CancellationToken stoppingToken)
-    {
-        try
-        {
-            await step();
-        }
-        catch (Exception fault)
-        {
-            if (!stoppingToken.IsCancellationRequested)
-                LogInterrupted(logger, fault, work.Webhook.Name);
-            await Task.Delay(IdlePause, time, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        }
+            _workers[work.Webhook.Id] = worker = new WebhookWorker(store, desk, _endings, seal, time, logger);
+        worker.Start(work, () => _news.TrySetResult(), stoppingToken);
     }
 
     [LoggerMessage(EventId = 7312, Level = LogLevel.Warning, Message = "Webhooks could not be read; it is tried again")]
     private static partial void LogUnlisted(ILogger logger, Exception exception);
-
-    [LoggerMessage(EventId = 7313, Level = LogLevel.Warning, Message = "Webhook {Webhook} could not go on; it is tried again")]
-    private static partial void LogInterrupted(ILogger logger, Exception exception, string webhook);
-
-    private sealed class Worker(WebhookCourier courier)
-    {
-        public WebhookCourier Courier => courier;
-
-        public Task Collecting { get; set; } = Task.CompletedTask;
-
-        public Task Delivering { get; set; } = Task.CompletedTask;
-    }
 }

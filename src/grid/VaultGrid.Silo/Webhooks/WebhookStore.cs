@@ -58,13 +58,19 @@ internal sealed class WebhookStore(ISqlTables tables, IGrainStorageSerializer se
     public Task<List<WebhookWork>> ListWorkAsync(DateTimeOffset now, CancellationToken cancellationToken) =>
         tables.ListAsync(
             new(
-                """
-                SELECT record, reached, (SELECT min(due) FROM webhook_delivery delivery WHERE delivery.webhook = endpoint.id AND state = @pending)
+                $"""
+                SELECT record, reached, (SELECT min(due) FROM webhook_delivery delivery WHERE delivery.webhook = endpoint.id AND state = @pending),
+                    {FeedHead.SettledEnd(tables)}
                 FROM webhook endpoint
                 """,
                 ("@pending", (int)DeliveryState.Pending)
             ),
-            row => new WebhookWork(RecordOf<Webhook>(row), row.GetString(1), !row.IsDBNull(2) && row.GetInt64(2) <= now.UtcTicks),
+            row => new WebhookWork(
+                RecordOf<Webhook>(row),
+                row.GetString(1),
+                IsDue: !row.IsDBNull(2) && row.GetInt64(2) <= now.UtcTicks,
+                HasNews: row.IsDBNull(3) || row.GetInt64(3) != FeedCursor.From(row.GetString(1)).Value.Position
+            ),
             cancellationToken
         );
 

@@ -22,9 +22,27 @@ internal sealed class Guard(
 
     public WebhookOwner AsOwner => new(caller.Uri, relay?.Uri, hops);
 
-    public async Task<Outcome<TAnswer>> SendAsync<TArguments, TAnswer>(
+    public Task<Outcome<TAnswer>> SendAsync<TArguments, TAnswer>(
         Operation<TArguments, TAnswer> operation,
         TArguments arguments,
+        CancellationToken cancellationToken
+    )
+        where TArguments : notnull
+        where TAnswer : notnull => SendAsync(operation, arguments, OperationRules.Of(operation), cancellationToken);
+
+    /// <summary>All checks of a call for an event, without reading it again.</summary>
+    public Task<Outcome<GridEvent>> CheckEventAsync(GridEvent news, CancellationToken cancellationToken) =>
+        SendAsync(
+            EventOperations.GetEvent,
+            news.Cursor,
+            async (call, _) => await EventRules.RefusalAsync(call, news).ConfigureAwait(false) is { } denied ? denied : news,
+            cancellationToken
+        );
+
+    private async Task<Outcome<TAnswer>> SendAsync<TArguments, TAnswer>(
+        Operation<TArguments, TAnswer> operation,
+        TArguments arguments,
+        OperationRule<TArguments, TAnswer>? rule,
         CancellationToken cancellationToken
     )
         where TArguments : notnull
@@ -54,7 +72,6 @@ internal sealed class Guard(
         if (needs is Requirement.Public)
             return await operation.Call(_grid, arguments, cancellationToken).ConfigureAwait(false);
 
-        var rule = OperationRules.Of(operation);
         if (needs is Requirement.WithRule withRule)
         {
             if (rule is null)

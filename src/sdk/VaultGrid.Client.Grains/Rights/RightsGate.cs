@@ -35,6 +35,13 @@ public sealed class RightsGate(IGrainFactory grains, TimeProvider time)
             : refusal;
     }
 
+    /// <summary>An event that was read for such a caller, or why the caller may no longer see it.</summary>
+    public Task<Outcome<GridEvent>> CheckEventAsync(WebhookOwner owner, GridEvent news, CancellationToken cancellationToken)
+    {
+        ArgumentNullException.ThrowIfNull(news);
+        return GuardOf(owner).CheckEventAsync(news, cancellationToken);
+    }
+
     private Guard GuardOf(WebhookOwner owner)
     {
         ArgumentNullException.ThrowIfNull(owner);
