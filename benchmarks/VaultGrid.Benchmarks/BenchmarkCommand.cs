@@ -2,97 +2,80 @@ using System.CommandLine;
 
 namespace VaultGrid.Benchmarks;
 
-/// <summary>The command line of the benchmarks. Exit codes: 0 measured, 1 a part failed, 2 usage.</summary>
+/// <summary>The command line of the benchmarks. The exit code is 0 only if all that was asked for was measured, and counted.</summary>
 internal static class BenchmarkCommand
 {
+    private static readonly Option<DirectoryInfo?> Output = new("--output")
+    {
+        Description = $"where results go: {Destination.Record} for a whole run, {Destination.Trials} for any other",
+        HelpName = "DIR",
+    };
+    private static readonly Option<bool> Quick = new("--quick")
+    {
+        Description = "fewer and shorter rounds: to see that everything runs, not to quote",
+    };
+    private static readonly Option<bool> AtGlance = new("--glance")
+    {
+        Description = "only the rows of 'At a glance' and their peers, in three rounds",
+    };
+    private static readonly Option<bool> Full = new("--full")
+    {
+        Description = "also what takes many minutes: 1,000 keys of each scheme generated",
+    };
+    private static readonly Option<bool> Resume = new("--resume")
+    {
+        Description = "finish a whole run of this build: measure only what it lacks",
+    };
+    private static readonly Option<string[]> Only = Several("--only", "only these groups").AcceptOnlyFromAmong([.. Suite.Groups]);
+    private static readonly Option<string[]> Compare = Several("--compare", "these workloads, in turn with their peers and other versions")
+        .AcceptOnlyFromAmong([.. Workload.All.Select(workload => workload.Name)]);
+    private static readonly Option<string[]> Against = Several("--against", "the commits or built checkouts to compare with");
+    private static readonly Option<int?> Rounds = AtLeast(2, "--rounds", "how many rounds count (5)");
+    private static readonly Option<int?> Tolerate = AtLeast(
+        1,
+        "--tolerate",
+        $"how many percent of the processors others may use ({Referee.UsualPercent})"
+    );
+    private static readonly Option<int?> Soak = AtLeast(
+        100,
+        "--soak",
+        $"how many requests the group 'soak' makes ({SoakRows.Usual}); a million takes ten minutes"
+    );
+    private static readonly Option<string?> Rows = new("--rows")
+    {
+        Description = "where a process that measures a part leaves its rows",
+        Hidden = true,
+    };
+
     public static RootCommand Root()
     {
-        var output = new Option<DirectoryInfo?>("--output")
+        var root = new RootCommand("Measures VaultGrid against raw cryptography and other versions, in one run on one machine.")
         {
-            Description = "where latest.json and latest.md go: benchmarks/results, or artifacts/glance for a glance",
-            HelpName = "DIR",
+            Output,
+            AtGlance,
+            Quick,
+            Full,
+            Only,
+            Soak,
+            Resume,
+            Compare,
+            Against,
+            Rounds,
+            Tolerate,
+            Rows,
         };
-        var quick = new Option<bool>("--quick") { Description = "fewer and shorter rounds: to see that everything runs, not to quote" };
-        var glance = new Option<bool>("--glance") { Description = "only the rows of 'At a glance' and their peers, in three rounds" };
-        var full = new Option<bool>("--full") { Description = "also what takes many minutes: 1,000 keys of each scheme generated" };
-        var only = new Option<string[]>("--only")
-        {
-            Description = $"only these groups: {string.Join(", ", Suite.Groups)}",
-            AllowMultipleArgumentsPerToken = true,
-        };
-        only.AcceptOnlyFromAmong([.. Suite.Groups]);
-        var soak = new Option<int?>("--soak")
-        {
-            Description = $"how many requests the group 'soak' makes ({SoakRows.Usual}); a million takes ten minutes",
-        };
-        soak.Validators.Add(given =>
-        {
-            if (given.GetValueOrDefault<int?>() is < 100)
-                given.AddError("--soak is at least 100");
-        });
-        var rows = new Option<FileInfo?>("--rows")
-        {
-            Description = "where a process that measures a part leaves its rows",
-            HelpName = "FILE",
-            Hidden = true,
-        };
-        var root = new RootCommand("Measures VaultGrid against raw cryptography, in one run on one machine.")
-        {
-            output,
-            glance,
-            quick,
-            full,
-            only,
-            soak,
-            rows,
-        };
-        root.SetAction(
-            (parsed, cancel) =>
-                ToldAsync(async () =>
-                {
-                    var effort = Effort.Of(parsed.GetValue(quick), parsed.GetValue(full));
-                    var groups = parsed.GetValue(only) is { Length: > 0 } some ? some : Suite.Groups;
-                    if (parsed.GetValue(glance))
-                    {
-                        effort = effort.ForGlance();
-                        groups = [.. groups.Intersect(Glance.Groups)];
-                    }
-
-                    var report = new Report();
-                    if (parsed.GetValue(rows) is { } left)
-                    {
-                        await Suite.RunAsync(report, effort, groups, parsed.GetValue(soak), cancel);
-                        PartProcess.Leave(report, left);
-                        return;
-                    }
-
-                    string[] options =
-                    [
-                        .. Said(parsed, glance),
-                        .. Said(parsed, quick),
-                        .. Said(parsed, full),
-                        .. parsed.GetValue(soak) is { } requests ? ["--soak", $"{requests}"] : (string[])[],
-                    ];
-                    foreach (var part in Suite.Parts.Select(part => part.Where(groups.Contains).ToList()).Where(part => part.Count > 0))
-                        await PartProcess.MeasureAsync(report, part, options, cancel);
-                    var usual = new DirectoryInfo(effort.IsGlance ? "artifacts/glance" : "benchmarks/results");
-                    report.Write(parsed.GetValue(output) ?? usual, effort);
-                    if (report.Missed.Count > 0)
-                        throw new BenchmarkException($"{string.Join(", ", report.Missed)}: not measured");
-                    if (effort.IsGlance && !effort.IsQuick)
-                        Glance.Require(report, groups);
-                })
-        );
+        root.SetAction(RunAsync);
         return root;
     }
 
-    private static string[] Said(ParseResult parsed, Option<bool> option) => parsed.GetValue(option) ? [option.Name] : [];
-
-    private static async Task<int> ToldAsync(Func<Task> run)
+    private static async Task<int> RunAsync(ParseResult parsed, CancellationToken cancellationToken)
     {
         try
         {
-            await run();
+            if (Given(parsed, Compare, Against).Any())
+                await CompareAsync(parsed, cancellationToken);
+            else
+                await MeasureAsync(parsed, cancellationToken);
             return 0;
         }
         catch (Exception failure) when (failure is LocalGridException or BenchmarkException)
@@ -100,5 +83,83 @@ internal static class BenchmarkCommand
             await Console.Error.WriteLineAsync($"benchmarks: error: {failure.Message}");
             return 1;
         }
+    }
+
+    private static async Task MeasureAsync(ParseResult parsed, CancellationToken cancellationToken)
+    {
+        var effort = EffortOf(parsed);
+        var groups = parsed.GetValue(Only) is { Length: > 0 } some ? some : Suite.Groups;
+        if (effort.IsGlance)
+            groups = [.. groups.Intersect(Glance.Groups)];
+        if (parsed.GetValue(Rows) is { } file)
+        {
+            var report = new Report();
+            await Suite.RunAsync(report, effort, groups, parsed.GetValue(Soak), cancellationToken);
+            PartProcess.Leave(report.Rows, file);
+            return;
+        }
+
+        var run = new SuiteRun(effort, RefereeOf(parsed), [.. Given(parsed, AtGlance, Quick, Full, Soak, Rounds)], cancellationToken)
+        {
+            IsWhole = !Given(parsed, AtGlance, Quick, Only, Soak, Rounds, Tolerate).Any(),
+            Resumes = parsed.GetValue(Resume),
+        };
+        await run.RunAsync(groups, parsed.GetValue(Output));
+    }
+
+    private static async Task CompareAsync(ParseResult parsed, CancellationToken cancellationToken)
+    {
+        if (Given(parsed, Only, AtGlance, Full, Soak, Resume).FirstOrDefault() is { } misplaced)
+            throw new BenchmarkException($"{misplaced} is for groups; choose a comparison's workloads with --compare");
+
+        var names = parsed.GetValue(Compare) ?? [];
+        var dropped = new List<string>();
+        foreach (var workload in Workload.All.Where(workload => names.Length == 0 || names.Contains(workload.Name)))
+        {
+            var referee = RefereeOf(parsed);
+            var run = new ComparisonRun(workload, EffortOf(parsed), referee, cancellationToken);
+            await run.RunAsync(parsed.GetValue(Against) ?? [], parsed.GetValue(Output));
+            if (referee.HasDropped)
+                dropped.Add(workload.Name);
+        }
+
+        if (dropped.Count > 0)
+            throw new BenchmarkException($"not all rounds counted for {string.Join(", ", dropped)}");
+    }
+
+    private static Effort EffortOf(ParseResult parsed)
+    {
+        var effort = Effort.Of(parsed.GetValue(Quick), parsed.GetValue(Full));
+        if (parsed.GetValue(AtGlance))
+            effort = effort.ForGlance();
+        return effort with { Rounds = parsed.GetValue(Rounds) ?? effort.Rounds };
+    }
+
+    private static Referee RefereeOf(ParseResult parsed) =>
+        new(parsed.GetValue(Quick) ? null : (parsed.GetValue(Tolerate) ?? Referee.UsualPercent) / 100.0, MachineTime.WatchAsync);
+
+    // Those of the options that the command line has, with their values.
+    private static IEnumerable<string> Given(ParseResult parsed, params Option[] options) =>
+        options.SelectMany(option =>
+            parsed.GetResult(option) is { Implicit: false } given ? given.Tokens.Select(token => token.Value).Prepend(option.Name) : []
+        );
+
+    private static Option<string[]> Several(string name, string description) =>
+        new(name)
+        {
+            Description = description,
+            AllowMultipleArgumentsPerToken = true,
+            Arity = ArgumentArity.OneOrMore,
+        };
+
+    private static Option<int?> AtLeast(int least, string name, string description)
+    {
+        var option = new Option<int?>(name) { Description = description };
+        option.Validators.Add(given =>
+        {
+            if (given.Tokens is [var token] && int.TryParse(token.Value, out var value) && value < least)
+                given.AddError($"{name} is at least {least}");
+        });
+        return option;
     }
 }

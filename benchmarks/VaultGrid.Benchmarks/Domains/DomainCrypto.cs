@@ -2,10 +2,12 @@ using System.Security.Cryptography;
 
 namespace VaultGrid.Benchmarks;
 
-/// <summary>The cryptography of one use of a Domain and nothing else: OpenSSL's P-256 with keys imported once, AES-256-GCM, HKDF.</summary>
+/// <summary>
+/// The cryptography of one use of a Domain and nothing else. An enclave keeps opened master keys, so opening the token is no part of it.
+/// </summary>
 internal static class DomainCrypto
 {
-    /// <summary>Encrypt: the call's signature, the token, the sealed file key, and three derivations and ciphers.</summary>
+    /// <summary>Encrypt: the call's signature, the sealed file key, and three derivations and ciphers.</summary>
     public static Action Encrypting()
     {
         var (verify, agree, open) = (Verifying(), Agreeing(), Opening());
@@ -13,50 +15,46 @@ internal static class DomainCrypto
         {
             verify();
             agree();
-            agree();
-            for (var i = 0; i < 4; i++)
+            for (var i = 0; i < 3; i++)
                 open();
         };
     }
 
-    /// <summary>Decrypt: the call's signature, the token, and the answer sealed to a key that was never seen before.</summary>
+    /// <summary>Decrypt: the call's signature, and the answer sealed to a key that was never seen before.</summary>
     public static Action Decrypting()
     {
-        var (verify, agree, seal, open) = (Verifying(), Agreeing(), Sealing(), Opening());
+        var (verify, seal, open) = (Verifying(), Sealing(), Opening());
         return () =>
         {
             verify();
-            agree();
             seal();
-            for (var i = 0; i < 4; i++)
+            for (var i = 0; i < 3; i++)
                 open();
         };
     }
 
-    /// <summary>Sign: the call's signature, the token, the signature itself.</summary>
+    /// <summary>Sign: the call's signature and the signature itself.</summary>
     public static Action Signing()
     {
-        var (verify, agree, open) = (Verifying(), Agreeing(), Opening());
+        var verify = Verifying();
         var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         var digest = RandomNumberGenerator.GetBytes(32);
         return () =>
         {
             verify();
-            agree();
-            open();
-            open();
             key.SignHash(digest);
         };
     }
 
+    // As in an enclave, a key that verifies often gets a table, which halves the time.
     private static Action Verifying()
     {
-        var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
-        var digest = RandomNumberGenerator.GetBytes(32);
-        var signature = key.SignHash(digest);
+        var key = P256SigningKey.Generate();
+        var message = RandomNumberGenerator.GetBytes(32);
+        var signature = key.Sign(message);
         return () =>
         {
-            if (!key.VerifyHash(digest, signature))
+            if (!key.PublicKey.Verify(message, signature))
                 throw new BenchmarkException("P-256 verification failed");
         };
     }

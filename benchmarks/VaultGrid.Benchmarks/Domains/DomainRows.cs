@@ -128,9 +128,9 @@ internal static class DomainRows
 
         var peer = $"cryptography alone of a Domain {name}, both cores";
         report.Add(peer, "1/s", Sample.Of(bounds));
-        report.Add($"Domain {name} in one enclave, 64 callers", "1/s", Sample.Of(rates), peer);
+        report.AddLimited($"Domain {name} in one enclave, 64 callers", "1/s", Sample.Of(rates), peer);
         report.Add($"{peer}: processor time", "us", Sample.Of(bareTime));
-        report.Add($"Domain {name} in one enclave: processor time", "us", Sample.Of(enclaveTime), $"{peer}: processor time");
+        report.AddLimited($"Domain {name} in one enclave: processor time", "us", Sample.Of(enclaveTime), $"{peer}: processor time");
     }
 
     private static async Task DecryptAsync(

@@ -76,7 +76,7 @@ internal static class GridDomainRows
 
         const string Peer = "cryptography alone of a Domain decryption, both cores, beside the grid";
         report.Add(Peer, "1/s", Sample.Of(bounds));
-        report.Add("Domain decryption in the grid, 64 callers", "1/s", Sample.Of(rates), Peer);
+        report.AddLimited("Domain decryption in the grid, 64 callers", "1/s", Sample.Of(rates), Peer);
     }
 
     private static async Task RotateAsync(

@@ -9,12 +9,12 @@ namespace VaultGrid.Benchmarks;
 /// </summary>
 internal static class PartProcess
 {
-    /// <summary>Measures a part and adds its rows. A part that fails says why, and the report names it as missed.</summary>
-    /// <param name="report">Gets the rows.</param>
+    /// <summary>Measures a part.</summary>
+    /// <param name="report">Has the rows of earlier parts, which may be peers.</param>
     /// <param name="groups">The part.</param>
     /// <param name="options">How long is measured, as the command line says it.</param>
     /// <param name="cancellationToken">Ends the process.</param>
-    public static async Task MeasureAsync(
+    public static async Task<List<Row>> MeasureAsync(
         Report report,
         IReadOnlyCollection<string> groups,
         IEnumerable<string> options,
@@ -38,13 +38,8 @@ internal static class PartProcess
             }
 
             if (process.ExitCode != 0)
-            {
-                report.Missed.AddRange(groups);
-                return;
-            }
-
-            foreach (var row in JsonSerializer.Deserialize<List<Row>>(await File.ReadAllBytesAsync(rows, cancellationToken))!)
-                report.Add(row);
+                throw new BenchmarkException("its process failed");
+            return Read(rows).ConvertAll(report.WithPeer);
         }
         finally
         {
@@ -53,8 +48,9 @@ internal static class PartProcess
     }
 
     /// <summary>Leaves the rows of a part for the process that asked for it.</summary>
-    public static void Leave(Report report, FileInfo rows) =>
-        File.WriteAllBytes(rows.FullName, JsonSerializer.SerializeToUtf8Bytes(report.Rows));
+    public static void Leave(IEnumerable<Row> rows, string file) => File.WriteAllBytes(file, JsonSerializer.SerializeToUtf8Bytes(rows));
+
+    public static List<Row> Read(string file) => JsonSerializer.Deserialize<List<Row>>(File.ReadAllBytes(file))!;
 
     // Started as an assembly of `dotnet`, or as a program of its own.
     private static IEnumerable<string> Program() =>

@@ -7,6 +7,7 @@ internal static class RawRows
 {
     public const string SignOne = "raw libsecp256k1 signature, 1 core";
     public const string VerifyOne = "raw P-256 verification, 1 core";
+    public const string SharedEcdsa = "sign ECDSA, cryptography of 2 signers";
     public const string Bound = "what the cryptography alone allows on both cores";
 
     public static void Measure(Report report, Effort effort)

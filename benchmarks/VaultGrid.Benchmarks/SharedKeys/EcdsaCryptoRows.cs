@@ -11,7 +11,7 @@ namespace VaultGrid.Benchmarks;
 /// </summary>
 internal sealed class EcdsaCryptoRows : IDisposable
 {
-    public const string Whole = "sign ECDSA, cryptography of 2 signers";
+    public const string Whole = RawRows.SharedEcdsa;
     public const string AfterRequest = "sign ECDSA, cryptography after the request";
 
     private const string Bare = "one libsecp256k1 signature";

@@ -11,7 +11,9 @@ internal sealed class EcdsaGridRows(Report report, Effort effort, SharedKeyGrid 
     public const string Loaded = "sign ECDSA (4,1), 64 callers";
     public const string Prepared = "sign ECDSA (4,1), prepared, idle caller, p50";
 
+    private const string PreparedSchnorr = "sign Schnorr (4,1), prepared, idle caller, p50";
     private const int WarmUps = 4;
+    private const SigningAlgorithm Ecdsa = SigningAlgorithm.EcdsaSecp256k1;
 
     // Long enough for the grid to replace the session that a signature took.
     private static readonly TimeSpan Between = TimeSpan.FromMilliseconds(60);
@@ -19,29 +21,26 @@ internal sealed class EcdsaGridRows(Report report, Effort effort, SharedKeyGrid 
     /// <summary>Measures on a grid of four nodes whose silo prepares nothing, and leaves it with one that does.</summary>
     public async Task MeasureAsync()
     {
-        var (three, four) = (await NewKeyAsync(3), await NewKeyAsync(4));
+        var (three, four) = (await NewKeyAsync(KeyKind.Ecdsa, 3), await NewKeyAsync(KeyKind.Ecdsa, 4));
+        var schnorr = await NewKeyAsync(KeyKind.FrostSecp256k1, 4);
         await WholeAsync(await grid.OpenAsync(three, cancellationToken));
         await LoadedAsync(await grid.OpenAsync(four, cancellationToken));
         await grid.StartSiloAsync(pool: 64, cancellationToken);
-        await PreparedAsync(await grid.OpenAsync(four, cancellationToken));
+        await PreparedAsync(await grid.OpenAsync(four, cancellationToken), await grid.OpenAsync(schnorr, cancellationToken));
     }
 
     /// <summary>One signature of 32 fresh bytes, which the handle verifies.</summary>
-    public static async Task SignAsync(
-        IKey key,
-        CancellationToken cancellationToken,
-        SigningAlgorithm algorithm = SigningAlgorithm.EcdsaSecp256k1
-    )
+    public static async Task SignAsync(IKey key, CancellationToken cancellationToken, SigningAlgorithm algorithm = Ecdsa)
     {
         var input = new SignInput(algorithm, RandomNumberGenerator.GetBytes(Hash256.Length));
         if ((await key.SignAsync(input, Authorisation.OwnCall, cancellationToken)).Refusal is { } refusal)
             throw new BenchmarkException($"a signature was refused: {refusal}");
     }
 
-    private async Task<KeyId> NewKeyAsync(int holders)
+    private async Task<KeyId> NewKeyAsync(KeyKind kind, int holders)
     {
-        var policy = grid.Keys.Policy(KeyId.Parse($"ecdsa-{holders}"), KeyKind.Ecdsa);
-        var request = grid.Keys.GenerateRequest(policy, KeyKind.Ecdsa, grid.Keys.Holders(holders, 1));
+        var policy = grid.Keys.Policy(KeyId.Parse($"{kind.Name()}-of-{holders}"), kind);
+        var request = grid.Keys.GenerateRequest(policy, kind, grid.Keys.Holders(holders, 1));
         await grid.Approve(request, policy.ToUtf8(), cancellationToken)();
         return policy.KeyId;
     }
@@ -65,23 +64,31 @@ internal sealed class EcdsaGridRows(Report report, Effort effort, SharedKeyGrid 
         report.Add($"{Loaded}: processor time in enclaves", "ms", new Sample(theirsUsed.TotalMilliseconds / all, 0));
     }
 
-    private async Task PreparedAsync(IKey key)
+    private async Task PreparedAsync(IKey ecdsa, IKey schnorr)
     {
         // The first calls of each warm-up take prepared sessions, which the pauses refill.
         for (var round = 0; round < 2; round++)
-            await WarmUpAsync(key, callers: 1);
-        var medians = await RoundsAsync(async () =>
-            Sample.Percentile((await SignAsync(key, 1, effort.Count(64), Between)).Milliseconds, 0.5)
-        );
-        report.Add(Prepared, "ms", medians, "sign Schnorr (4,1)");
+        {
+            await WarmUpAsync(ecdsa, callers: 1);
+            await WarmUpAsync(schnorr, callers: 1, SigningAlgorithm.Schnorr);
+        }
+
+        var rounds = new List<(double Ecdsa, double Schnorr)>();
+        while (rounds.Count < effort.Rounds)
+            rounds.Add((await MedianAsync(ecdsa, Ecdsa), await MedianAsync(schnorr, SigningAlgorithm.Schnorr)));
+        report.Add(PreparedSchnorr, "ms", Sample.Of(rounds.Select(round => round.Schnorr)));
+        report.Add(Prepared, "ms", Sample.Of(rounds.Select(round => round.Ecdsa)), PreparedSchnorr);
+
+        async Task<double> MedianAsync(IKey key, SigningAlgorithm algorithm) =>
+            Sample.Percentile((await SignAsync(key, 1, effort.Count(64), algorithm, Between)).Milliseconds, 0.5);
     }
 
     // Runtimes compile what is hot in the pauses.
-    private async Task WarmUpAsync(IKey key, int callers)
+    private async Task WarmUpAsync(IKey key, int callers, SigningAlgorithm algorithm = Ecdsa)
     {
         for (var round = 0; round < WarmUps; round++)
         {
-            _ = await SignAsync(key, callers, effort.Count(150));
+            _ = await SignAsync(key, callers, effort.Count(150), algorithm);
             await grid.SettleAsync(cancellationToken);
         }
     }
@@ -94,11 +101,11 @@ internal sealed class EcdsaGridRows(Report report, Effort effort, SharedKeyGrid 
         return Sample.Of(values);
     }
 
-    private Task<CallersRun> SignAsync(IKey key, int callers, int count, TimeSpan? between = null) =>
+    private Task<CallersRun> SignAsync(IKey key, int callers, int count, SigningAlgorithm algorithm = Ecdsa, TimeSpan? between = null) =>
         Callers.RunAsync(
             callers,
             count,
-            _ => SignAsync(key, cancellationToken),
+            _ => SignAsync(key, cancellationToken, algorithm),
             between is { } pause ? () => Task.Delay(pause, cancellationToken) : null
         );
 }

@@ -215,14 +215,15 @@ internal sealed class SharedKeyRows(
         return (await grid.Caller.VerifyAsync(listed.Value.Items[0].Key, cancellationToken)).Value;
     }
 
-    // The time on the clock, and what all processes together used of the processor for it.
-    private async Task AddAsync(string name, Func<Task<Figure>> measure, string? peer)
+    // The time on the clock, and what all processes together used of the processor for it. Holders work side by side, so the bare
+    // operations on one core limit only the latter.
+    private async Task AddAsync(string name, Func<Task<Figure>> measure, string peer)
     {
         var (own, theirs) = (Rate.ProcessorTime(), grid.EnclaveTime());
         var figure = await measure();
         var (ownUsed, theirsUsed) = (Rate.ProcessorTime() - own, grid.EnclaveTime() - theirs);
         Add(name, figure, peer);
-        report.Add($"{name}: processor time", "ms", new Sample((ownUsed + theirsUsed).TotalMilliseconds / figure.Made, 0));
+        report.AddLimited($"{name}: processor time", "ms", new Sample((ownUsed + theirsUsed).TotalMilliseconds / figure.Made, 0), peer);
         report.Add($"{name}: processor time in enclaves", "ms", new Sample(theirsUsed.TotalMilliseconds / figure.Made, 0));
     }
 

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using System.Security.Cryptography;
 
 namespace VaultGrid.Benchmarks;
@@ -24,6 +25,21 @@ internal static class BatchRows
         }
 
         report.Add(Name, "1/s", Sample.Of(rates), TransitRows.Batches("Vault"));
+    }
+
+    /// <summary>Rounds for a comparison, each after one of the transit engine, if there is one.</summary>
+    public static async IAsyncEnumerable<Row[]> RoundsAsync(Effort effort, [EnumeratorCancellation] CancellationToken cancellationToken)
+    {
+        using var transit = await TransitServer.StartAsync(cancellationToken);
+        await using var grid = await SigningGrid.BringUpAsync(cancellationToken);
+        var peer = transit is null ? null : TransitRows.Batches(transit.Name);
+        while (true)
+        {
+            double? theirs = transit is null ? null : await TransitRows.BatchRoundAsync(transit, effort, cancellationToken);
+            var rate = await RoundAsync(grid, effort.Count(InRound), cancellationToken);
+            await grid.SettleAsync(cancellationToken);
+            yield return [new(Name, "1/s", rate, Peer: peer, PeerValue: theirs)];
+        }
     }
 
     // Batches are made before the round and signatures verified after it.

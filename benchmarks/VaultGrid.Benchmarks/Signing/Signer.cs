@@ -6,7 +6,7 @@ internal sealed class Signer(Effort effort, SigningGrid grid, IVaultGrid door, C
     /// <summary>The callers of the rows that decide.</summary>
     public const int Many = 64;
 
-    private const int InRound = 5000;
+    public const int InRound = 5000;
 
     /// <summary>So many fresh requests, each of another account.</summary>
     public ApprovedRequest[] Make(int count) => grid.Factory.Make(count, at => $"m/44'/60'/0'/0/{at}");
@@ -55,7 +55,7 @@ internal sealed class Signer(Effort effort, SigningGrid grid, IVaultGrid door, C
         }
 
         var (row, (rate, late)) = ($"{name}, {Many} callers", Figures(rounds));
-        report.Add(row, "1/s", rate, RawRows.Bound, Sample.Of(bounds));
+        report.AddLimited(row, "1/s", rate, RawRows.Bound, Sample.Of(bounds));
         report.Add($"{row}, p99", "ms", late);
         report.Add($"{row}: processor time", "us", Sample.Of(rounds.Select(round => round.Used.Values.Sum())));
         foreach (var part in rounds[0].Used.Keys)

@@ -61,7 +61,7 @@ internal static class SiteRows
             $"the same without delay, and {rounds + 1} round trips: one more than the protocol needs",
             Sample.Of(near.Select(time => time + ((rounds + 1) * trip)))
         );
-        report.Add(
+        report.AddLimited(
             $"{name}, {trip:0} ms apart: waited",
             "round trips",
             Sample.Of(far.Zip(near, (with, without) => (with - without) / trip)),

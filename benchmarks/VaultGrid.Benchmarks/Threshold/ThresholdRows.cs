@@ -40,7 +40,7 @@ internal static class ThresholdRows
             Progress.Say($"an idle caller, {name}, prepared");
             await WarmUpAsync(grid, key, WarmedUp, cancellationToken);
             var idle = await IdleAsync(effort, grid, key, Math.Min(Prepared, effort.Count(40)), Prepared, cancellationToken);
-            report.Add($"threshold ecdsa {name}, prepared, idle caller, p50", "ms", idle, Waited(name));
+            report.Add($"threshold ecdsa {name}, prepared, idle caller, p50", "ms", idle);
             report.Add($"threshold ecdsa {name}, prepared, idle caller, p50, against libsecp256k1", "ms", idle, Plain);
         }
     }
@@ -61,7 +61,7 @@ internal static class ThresholdRows
             if (effort.IsGlance)
                 continue;
             var idle = await IdleAsync(effort, grid, key, effort.Count(40), 0, cancellationToken);
-            report.Add($"threshold ecdsa {name}, unprepared, idle caller, p50", "ms", idle, Waited(name));
+            report.AddLimited($"threshold ecdsa {name}, unprepared, idle caller, p50", "ms", idle, Waited(name));
             report.Add($"threshold ecdsa {name}, unprepared, idle caller, p50, against libsecp256k1", "ms", idle, Plain);
         }
 
@@ -69,7 +69,7 @@ internal static class ThresholdRows
             await LoadAsync(report, effort, grid, key, cancellationToken);
     }
 
-    private static string Waited(string name) => $"raw GMP exponentiations that an idle {name} signature waits for";
+    private static string Waited(string name) => $"exponentiations that an unprepared {name} signature waits for";
 
     private static string Alone(string name) =>
         string.Create(CultureInfo.InvariantCulture, $"what the exponentiations alone allow on both cores, {name}");
@@ -145,10 +145,10 @@ internal static class ThresholdRows
             );
             if (callers == 64)
                 report.Add(Alone(name), "1/s", Sample.Of(bounds));
-            report.Add(row, "1/s", Sample.Of(rates), Alone(name));
+            report.AddLimited(row, "1/s", Sample.Of(rates), Alone(name));
             if (callers != 64)
                 continue;
-            report.Add($"{row}: processor time", "ms", Sample.Of(all), $"{Alone(name)}: processor time");
+            report.AddLimited($"{row}: processor time", "ms", Sample.Of(all), $"{Alone(name)}: processor time");
             report.Add($"{row}: processor time in silo and caller", "ms", Sample.Of(inside));
         }
     }

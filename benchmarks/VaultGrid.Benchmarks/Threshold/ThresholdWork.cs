@@ -1,42 +1,40 @@
+using System.Security.Cryptography;
+using VaultGrid.Crypto.Groups;
+
 namespace VaultGrid.Benchmarks;
 
 /// <summary>
-/// The exponentiations of one signature of t clusters with a 3072-bit modulus, in GMP alone, by the rounds of ThresholdEcdsa/SPEC.md.
+/// The exponentiations of one signature of t clusters with a 3072-bit modulus, by the rounds of ThresholdEcdsa/SPEC.md. They are
+/// VaultGrid's own: GMP's general ones take twice as long modulo a prime's square, so they are no limit.
 /// </summary>
 internal static class ThresholdWork
 {
-    private const int Bits = 3072;
+    private static readonly RandomNumberGenerator Random = RandomNumberGenerator.Create();
+    private static readonly PaillierPrivateKey Key = PaillierPrivateKey.Generate(Random);
 
-    /// <summary>
-    /// Noise of A and B for each of c_1 … c_{t−1}: 4 powers with half the modulus's bits; c_2 … c_{t−1} raise A and B to 256 bits modulo
-    /// both squares:
-    /// 4 more; c_t decrypts A and B modulo one square: 2 powers, which VaultGrid joins to one and some squarings where there is room.
-    /// </summary>
-    public static Action Of(int threshold)
+    /// <summary>c_1 … c_{t−1} each draw noise for A and B, c_2 … c_{t−1} multiply both, and c_t decrypts both.</summary>
+    public static Action Of(int threshold) => Work(threshold, noises: 2 * (threshold - 1), products: 2 * (threshold - 2));
+
+    /// <summary>What an idle caller waits for at least: noise was drawn ahead, and A and B are multiplied side by side.</summary>
+    public static Action Waited(int threshold) => Work(threshold, noises: 0, products: threshold - 2);
+
+    private static Action Work(int threshold, int noises, int products)
     {
-        var (long1536, short256) = (LibGmp.Exponentiation(Bits, Bits / 2), LibGmp.Exponentiation(Bits, 256));
-        var (many, few) = ((4 * (threshold - 1)) + 2, 4 * (threshold - 2));
+        var (factor, bound) = (PrimeGroup.Secp256k1.RandomSecret(), PlaintextBound.Of(threshold - 1));
+        var ciphertext = Key.Encrypt(factor, Key.DrawNoise(Random));
         return () =>
         {
-            for (var i = 0; i < many; i++)
-                long1536();
-            for (var i = 0; i < few; i++)
-                short256();
-        };
-    }
+            for (var i = 0; i < noises; i++)
+                Key.DrawNoise(Random).Dispose();
+            for (var i = 0; i < products; i++)
+            {
+                using var drawn = new PaillierNoise(Limbs.FromValue(1, Key.CiphertextLength / sizeof(ulong)));
+                _ = Key.Multiply(ciphertext, factor, drawn);
+            }
 
-    /// <summary>
-    /// What an idle caller waits for at least: two decryptions side by side, and of every cluster between two powers of 256 bits one after
-    /// the other.
-    /// </summary>
-    public static Action Waited(int threshold)
-    {
-        var (long1536, short256) = (LibGmp.Exponentiation(Bits, Bits / 2), LibGmp.Exponentiation(Bits, 256));
-        return () =>
-        {
-            long1536();
-            for (var i = 0; i < 2 * (threshold - 2); i++)
-                short256();
+            var (a, b) = Key.DecryptScalars(ciphertext, ciphertext, bound);
+            a.Value.Dispose();
+            b.Value.Dispose();
         };
     }
 }

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Runtime.CompilerServices;
 using System.Text.Json;
 using VaultGrid.Chain;
 using VaultGrid.Crypto.Ethereum;
@@ -20,19 +21,41 @@ internal static class BusyChainRows
     {
         using var node = new BusyNode();
         Progress.Say($"deposits: made-up blocks of {AnswersOf(node.Block).Sum(answer => answer.Length) / 1e6:0.0} MB");
-        await MeasureProcessorAsync(report, effort, node, folder, cancellationToken);
+
+        // What runs once for each block is compiled for good only after hundreds of them, and the compiler's time would count.
+        var rounds = await ReadAsync(effort, node, folder, cancellationToken)
+            .Skip(effort.WarmUps)
+            .Take(effort.Rounds)
+            .ToListAsync(cancellationToken);
+        report.Add(Reading, "ms", Sample.Of(rounds.Select(round => round.Reader)));
+        report.Add(Processor, "ms", Sample.Of(rounds.Select(round => round.Watcher)), Reading);
         await MeasureWaitAsync(report, effort, node, cancellationToken);
+    }
+
+    /// <summary>Rounds for a comparison.</summary>
+    public static async IAsyncEnumerable<Row[]> RoundsAsync(Effort effort, [EnumeratorCancellation] CancellationToken cancellationToken)
+    {
+        using var node = new BusyNode();
+        var folder = Directory.CreateTempSubdirectory("vg-watcher-");
+        try
+        {
+            await foreach (var (watcher, reader) in ReadAsync(effort, node, folder.FullName, cancellationToken))
+                yield return [new(Processor, "ms", watcher, Peer: Reading, PeerValue: reader)];
+        }
+        finally
+        {
+            folder.Delete(recursive: true);
+        }
     }
 
     private static BusyBlock.Answer[] AnswersOf(BusyBlock block) => [block.Whole, block.Receipts, block.Traces];
 
     // All that this process does for a block, less what the node does: calls, parsing, look-ups, balances, commits and collections.
-    private static async Task MeasureProcessorAsync(
-        Report report,
+    private static async IAsyncEnumerable<(double Watcher, double Reader)> ReadAsync(
         Effort effort,
         BusyNode node,
         string folder,
-        CancellationToken cancellationToken
+        [EnumeratorCancellation] CancellationToken cancellationToken
     )
     {
         var settings = ChainSettings.Evm(BusyNode.ChainId, node.Url);
@@ -46,9 +69,8 @@ internal static class BusyChainRows
         var watcher = await BareWatcher.OpenAsync(tables, chains.All[0], addresses, cancellationToken);
         var bytes = AnswersOf(node.Block).Select(answer => answer.Write(node.Mine(0), new byte[answer.Length]).ToArray()).ToList();
 
-        // What runs once for each block is compiled for good only after hundreds of them, and the compiler's time would count.
-        var (rounds, blocks) = (new List<(double Watcher, double Reader)>(), effort.IsQuick ? 4 : 100);
-        for (var round = 0; round < effort.WarmUps + effort.Rounds; round++)
+        var blocks = effort.IsQuick ? 4 : 100;
+        for (var round = 1; ; round++)
         {
             var started = Environment.CpuUsage.TotalTime - node.Used;
             for (var block = 0; block < blocks; block++)
@@ -61,13 +83,12 @@ internal static class BusyChainRows
             var (watched, reading) = (Environment.CpuUsage.TotalTime - node.Used - started, ThreadClock.Now());
             for (var block = 0; block < blocks; block++)
                 bytes.ForEach(ReadOnce);
-            rounds.Add((watched.TotalMilliseconds / blocks, (ThreadClock.Now() - reading).TotalMilliseconds / blocks));
-        }
+            var read = ThreadClock.Now() - reading;
 
-        // It began at the final block, two below the head.
-        await watcher.RequireAsync((rounds.Count * blocks) + 2, cancellationToken);
-        report.Add(Reading, "ms", Sample.Of(rounds.Skip(effort.WarmUps).Select(round => round.Reader)));
-        report.Add(Processor, "ms", Sample.Of(rounds.Skip(effort.WarmUps).Select(round => round.Watcher)), Reading);
+            // It began at the final block, two below the head.
+            await watcher.RequireAsync((round * blocks) + 2, cancellationToken);
+            yield return (watched.TotalMilliseconds / blocks, read.TotalMilliseconds / blocks);
+        }
     }
 
     private static void ReadOnce(byte[] answer)

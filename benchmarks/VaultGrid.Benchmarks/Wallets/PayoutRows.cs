@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Runtime.CompilerServices;
 using System.Text.Json.Nodes;
 using Npgsql;
 using VaultGrid.Crypto.Ethereum;
@@ -14,6 +15,8 @@ internal sealed class PayoutRows(Report report, Effort effort, PayingGrid grid, 
     public const string UnderTotal = "sign ECDSA under a total, idle caller, p50";
     public const string Limit = "payments mined at the limit";
     public const string Idle = "payment by own call, idle caller, p50";
+
+    private const string Signature = "the same key's bare signature";
 
     private const int Many = 32,
         Times = 4;
@@ -31,12 +34,33 @@ internal sealed class PayoutRows(Report report, Effort effort, PayingGrid grid, 
 
     public static async Task MeasureAsync(Report report, Effort effort, CancellationToken cancellationToken)
     {
-        Progress.Say("payouts: bringing up the recommended set-up");
-        await using var grid = await PayingGrid.BringUpAsync(
-            new LocalGridOptions { SafeDatabase = true, OneCallerForMany = true },
-            cancellationToken
-        );
+        await using var grid = await BringUpAsync(cancellationToken);
         await new PayoutRows(report, effort, grid, cancellationToken).MeasureAsync();
+    }
+
+    /// <summary>Rounds at the limit for a comparison. They are half as long, so that the sides' turns are close together.</summary>
+    public static async IAsyncEnumerable<Row[]> RoundsAsync(Effort effort, [EnumeratorCancellation] CancellationToken cancellationToken)
+    {
+        await using var grid = await BringUpAsync(cancellationToken);
+        var rows = new PayoutRows(new Report(), effort with { Scale = effort.Scale / 2 }, grid, cancellationToken);
+        var account = await grid.OpenAsync(hasTotal: true, cancellationToken);
+        var payer = await grid.PayerAsync(grid.Local.Client, account, cancellationToken);
+        while (true)
+        {
+            var (bare, paid, rate, _) = await rows.RoundAsync(account, payer);
+            yield return
+            [
+                new(Limit, "1/s", rate),
+                new(Enclaves, "ms", bare.Enclaves),
+                new(Processor, "ms", paid.All, Peer: Signature, PeerValue: bare.All),
+            ];
+        }
+    }
+
+    private static Task<PayingGrid> BringUpAsync(CancellationToken cancellationToken)
+    {
+        Progress.Say("payouts: bringing up the recommended set-up");
+        return PayingGrid.BringUpAsync(new LocalGridOptions { SafeDatabase = true, OneCallerForMany = true }, cancellationToken);
     }
 
     private async Task MeasureAsync()
@@ -55,24 +79,27 @@ internal sealed class PayoutRows(Report report, Effort effort, PayingGrid grid, 
     {
         var rounds = new List<(Cost Bare, Cost Paid, double Rate, double Bytes)>();
         for (var round = -effort.WarmUps; round < effort.Rounds; round++)
-        {
-            var bare = await CostAsync(() => Callers.RunAsync(Many, InRound, _ => SignAsync(account)));
-            var (rate, stored) = (0.0, await StoredAsync());
-            var paid = await CostAsync(async () =>
-            {
-                rate = await MinedRateAsync(account, () => Callers.RunAsync(Many, InRound, _ => PayAsync(payer)));
-                await UntilFinalAsync(account);
-            });
-            if (round >= 0)
-                rounds.Add((bare, paid, rate, (await StoredAsync() - stored) / InRound));
-        }
+            rounds.Add(await RoundAsync(account, payer));
+        rounds.RemoveRange(0, effort.WarmUps);
 
         var (bareAll, rates) = (Sample.Of(rounds.Select(round => round.Bare.All)), Sample.Of(rounds.Select(round => round.Rate)));
-        report.Add(Processor, "ms", Sample.Of(rounds.Select(round => round.Paid.All)), "the same key's bare signature", bareAll);
-        report.Add(Enclaves, "ms", Sample.Of(rounds.Select(round => round.Bare.Enclaves)), EcdsaCryptoRows.Whole);
+        report.Add(Processor, "ms", Sample.Of(rounds.Select(round => round.Paid.All)), Signature, bareAll);
+        report.AddLimited(Enclaves, "ms", Sample.Of(rounds.Select(round => round.Bare.Enclaves)), RawRows.SharedEcdsa);
         report.Add(Limit, "1/s", rates);
         report.Add("payment, growth of the database", "KiB", Sample.Of(rounds.Select(round => round.Bytes / 1024)));
         return rates.Median;
+    }
+
+    private async Task<(Cost Bare, Cost Paid, double Rate, double Bytes)> RoundAsync(WalletAccountStatus account, OwnCallPayer payer)
+    {
+        var bare = await CostAsync(() => Callers.RunAsync(Many, InRound, _ => SignAsync(account)));
+        var (rate, stored) = (0.0, await StoredAsync());
+        var paid = await CostAsync(async () =>
+        {
+            rate = await MinedRateAsync(account, () => Callers.RunAsync(Many, InRound, _ => PayAsync(payer)));
+            await UntilFinalAsync(account);
+        });
+        return (bare, paid, rate, (await StoredAsync() - stored) / InRound);
     }
 
     private async Task IdleAsync(WalletAccountStatus hot, WalletAccountStatus free, OwnCallPayer payer)

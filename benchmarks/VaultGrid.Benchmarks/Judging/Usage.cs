@@ -27,6 +27,23 @@ internal static class Usage
             4
         );
 
+    /// <summary>The same of a process with all its descendants, and of the kernel's threads, which write its files.</summary>
+    public static TimeSpan TimeOfTree(int root, string proc)
+    {
+        const long KernelThread = 0x200000;
+        var all = Directory
+            .EnumerateDirectories(proc)
+            .Select(directory => (Id: Path.GetFileName(directory), Stat: Stat(directory)))
+            .Where(process => process.Stat.Length > 1)
+            .ToList();
+        var children = all.ToLookup(process => process.Stat[1]);
+        var tree = all.FindAll(process => process.Id == $"{root}");
+        for (var at = 0; at < tree.Count; at++)
+            tree.AddRange(children[tree[at].Id]);
+        var kernel = all.Where(process => (long.Parse(process.Stat[6], CultureInfo.InvariantCulture) & KernelThread) != 0);
+        return Time(tree.Concat(kernel).Select(process => process.Stat), 4);
+    }
+
     /// <summary>Waits until a processor time all but stands still, ten seconds at most.</summary>
     public static async Task SettleAsync(Func<TimeSpan> used, CancellationToken cancellationToken)
     {
@@ -53,7 +70,7 @@ internal static class Usage
         {
             return char.IsAsciiDigit(directory[^1]) ? File.ReadAllText($"{directory}/stat").Split(") ")[^1].Split(' ') : [];
         }
-        catch (IOException)
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
             return [];
         }
