@@ -14,6 +14,7 @@ internal static class BatchRows
     public static async Task MeasureAsync(Report report, Effort effort, SigningGrid grid, CancellationToken cancellationToken)
     {
         Progress.Say("batches over REST");
+        await WarmUpAsync(effort, grid, cancellationToken);
         var rates = new List<double>();
         for (var round = -effort.WarmUps; round < effort.Rounds; round++)
         {
@@ -32,6 +33,7 @@ internal static class BatchRows
     {
         using var transit = await TransitServer.StartAsync(cancellationToken);
         await using var grid = await SigningGrid.BringUpAsync(cancellationToken);
+        await WarmUpAsync(effort, grid, cancellationToken);
         var peer = transit is null ? null : TransitRows.Batches(transit.Name);
         while (true)
         {
@@ -41,6 +43,10 @@ internal static class BatchRows
             yield return [new(Name, "1/s", rate, Peer: peer, PeerValue: theirs)];
         }
     }
+
+    // The batches of all rounds are too few requests for the silo to compile their way for good.
+    private static Task WarmUpAsync(Effort effort, SigningGrid grid, CancellationToken cancellationToken) =>
+        new Signer(effort, grid, grid.Rest, cancellationToken).WarmUpAsync();
 
     // Batches are made before the round and signatures verified after it.
     private static async Task<double> RoundAsync(SigningGrid grid, int count, CancellationToken cancellationToken)
