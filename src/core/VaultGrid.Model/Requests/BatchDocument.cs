@@ -12,7 +12,7 @@ public sealed class BatchDocument
     /// <summary>The most items.</summary>
     public const int Limit = 1000;
 
-    private readonly Dictionary<MerkleRange, Hash256> _subtrees = [];
+    private readonly Hash256[] _subtrees;
 
     /// <summary>A batch of 1 to <see cref="Limit"/> items.</summary>
     public BatchDocument(IEnumerable<BatchItem> items)
@@ -20,7 +20,8 @@ public sealed class BatchDocument
         Items = [.. items];
         if (Items.Length is 0 or > Limit)
             throw new ArgumentException($"A batch has 1 to {Limit} items.", nameof(items));
-        Root = Build(new MerkleRange(0, (ulong)Items.Length));
+        _subtrees = new Hash256[(2 * Items.Length) - 1];
+        Root = Build(new MerkleRange(0, (ulong)Items.Length), new WireWriter());
     }
 
     /// <summary>The items, in order.</summary>
@@ -41,10 +42,19 @@ public sealed class BatchDocument
     /// <param name="request">The request's exact bytes.</param>
     /// <param name="index">The item, from 0.</param>
     public BatchItemDocument ItemAt(ReadOnlyMemory<byte> request, int index) =>
-        new(request, index, Items[index], [.. MerkleProof.Inclusion((ulong)index, (ulong)Items.Length).Select(range => _subtrees[range])]);
+        new(
+            request,
+            index,
+            Items[index],
+            [.. MerkleProof.Inclusion((ulong)index, (ulong)Items.Length).Select(range => _subtrees[PlaceOf(range)])]
+        );
 
     /// <summary>Reads the document.</summary>
-    public static Outcome<BatchDocument> Parse(ReadOnlySpan<byte> bytes)
+    public static Outcome<BatchDocument> Parse(ReadOnlySpan<byte> bytes) =>
+        ItemsOf(bytes).Then<BatchDocument>(items => new BatchDocument(items));
+
+    /// <summary>Reads only the items and hashes nothing: for a document that was compared with its request before.</summary>
+    public static Outcome<ImmutableArray<BatchItem>> ItemsOf(ReadOnlySpan<byte> bytes)
     {
         if (bytes.Length > SigningSubject.Document.Limit)
             return new Refusal(RefusalCode.InputTooLarge, $"a batch has at most {SigningSubject.Document.Limit} bytes");
@@ -55,7 +65,7 @@ public sealed class BatchDocument
         if (items.Count == 0)
             reader.Fail("it has no items");
         return reader.End("the list of a batch's items", out var refusal, RefusalCode.RequestMalformed)
-            ? new BatchDocument(items)
+            ? items.ToImmutableArray()
             : refusal;
     }
 
@@ -76,12 +86,14 @@ public sealed class BatchDocument
         return batch;
     }
 
-    private Hash256 Build(MerkleRange range)
+    // Leaves have the even places, and each inner node stands between its halves.
+    private static ulong PlaceOf(MerkleRange range) => range.Count == 1 ? 2 * range.Start : (2 * range.Split().Right.Start) - 1;
+
+    private Hash256 Build(MerkleRange range, WireWriter scratch)
     {
         if (range.Count == 1)
-            return _subtrees[range] = Items[(int)range.Start].Leaf();
+            return _subtrees[PlaceOf(range)] = Items[(int)range.Start].Leaf(scratch);
         var (left, right) = range.Split();
-        var hash = MerkleHash.Node(Build(left), Build(right));
-        return _subtrees[range] = hash;
+        return _subtrees[PlaceOf(range)] = MerkleHash.Node(Build(left, scratch), Build(right, scratch));
     }
 }

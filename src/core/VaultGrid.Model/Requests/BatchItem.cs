@@ -24,11 +24,10 @@ public sealed record BatchItem(ReadOnlyMemory<byte> Bytes, UInt256? FeeCeiling =
             : new Refusal(RefusalCode.RequestMalformed, "a batch's item is a transaction, or a digest of 32 bytes without a fee ceiling");
     }
 
-    internal Hash256 Leaf()
+    internal Hash256 Leaf(WireWriter scratch)
     {
-        var writer = new WireWriter();
-        Write(writer, this);
-        return MerkleHash.Leaf(writer.Written);
+        Write(scratch.Clear(), this);
+        return MerkleHash.Leaf(scratch.Written);
     }
 
     internal static void Write(WireWriter writer, BatchItem item) => writer.Bytes(item.Bytes.Span).Text(item.FeeCeiling?.ToString() ?? "");

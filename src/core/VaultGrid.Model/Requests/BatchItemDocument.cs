@@ -52,7 +52,7 @@ public sealed record BatchItemDocument(ReadOnlyMemory<byte> Request, int Index, 
     {
         if (approved.Request is not SignRequest { Subject: SigningSubject.Batch batch } request)
             return new Refusal(RefusalCode.RequestAction, "an item came with a request that is for no batch");
-        if (!MerkleProof.Includes(Item.Leaf(), (ulong)Index, (ulong)batch.Count, Proof, batch.Root))
+        if (!MerkleProof.Includes(Item.Leaf(new WireWriter()), (ulong)Index, (ulong)batch.Count, Proof, batch.Root))
             return new Refusal(RefusalCode.RequestMalformed, $"this is not item {Index} of the batch that request {request.Id} names");
         return Item.SubjectFor(batch.Algorithm)
             .Then<SignRequest>(subject =>

@@ -58,7 +58,7 @@ internal sealed class ApprovalTally(IGrainFactory grains, PolicyView policies, I
     // A batch's items were checked when it was filed.
     private static IEnumerable<SigningSubject> SubjectsOf(SignRequest sign, ReadOnlyMemory<byte> document) =>
         sign.Subject is SigningSubject.Batch batch
-            ? BatchDocument.Parse(document.Span).Value.Items.Select(item => item.SubjectFor(batch.Algorithm).Value)
+            ? BatchDocument.ItemsOf(document.Span).Value.Select(item => item.SubjectFor(batch.Algorithm).Value)
             : [sign.Subject];
 
     private async Task<string?> AddressAsync(SignRequest sign, KeyId name, CancellationToken cancellationToken) =>

@@ -48,8 +48,8 @@ internal static class NodeResults
         return
         [
             .. BatchDocument
-                .Parse(report.Document.Span)
-                .Value.Items.Zip(signed.Signatures, (item, signature) =>
+                .ItemsOf(report.Document.Span)
+                .Value.Zip(signed.Signatures, (item, signature) =>
                     new PartSignatureReport(path, new Hash256(item.Bytes.Span), signature.PublicKey, signature.Signature)
                 ),
         ];
