@@ -1,4 +1,7 @@
+using System.Buffers;
 using System.Data.Common;
+using System.Text;
+using System.Text.Json;
 
 namespace VaultGrid.Silo.Storage;
 
@@ -26,10 +29,10 @@ internal interface ISqlTables
 
 internal static class SqlTables
 {
-    // Lists of keys always have this length, so that each query is one prepared statement.
-    private const int KeysAtOnce = 64;
+    // Short lists of keys always have this length, so that each query is one prepared statement.
+    private const int ShortLength = 64;
 
-    private static readonly string[] KeyNames = [.. Enumerable.Range(0, KeysAtOnce).Select(at => $"@k{at}")];
+    private static readonly string[] KeyNames = [.. Enumerable.Range(0, ShortLength).Select(at => $"@k{at}")];
     private static readonly string Keys = $"({string.Join(", ", KeyNames)})";
 
     /// <summary>Reads all rows of a query.</summary>
@@ -53,7 +56,7 @@ internal static class SqlTables
 
     public static byte[] GetBlob(this DbDataReader row, int column) => row.GetFieldValue<byte[]>(column);
 
-    /// <summary>The rows of a query that ends in IN. A short list is filled up with its first key.</summary>
+    /// <summary>The rows of a query that ends in IN. It is one statement, however many keys there are.</summary>
     public static async Task<IReadOnlyList<T>> ByKeysAsync<T>(
         this ISqlTables tables,
         SqlStatement query,
@@ -62,13 +65,29 @@ internal static class SqlTables
         CancellationToken cancellationToken
     )
     {
-        var (rows, sql) = (new List<T>(), $"{query.Sql} {Keys}");
-        foreach (var some in keys.Distinct().Chunk(KeysAtOnce).ToList())
+        List<string> each = [.. keys.Distinct()];
+        if (each.Count == 0)
+            return [];
+        var list = each.Count <= ShortLength ? ShortList(each) : LongList(each);
+        return await tables.ListAsync(new($"{query.Sql} {list.Sql}", [.. query.Parameters, .. list.Parameters]), read, cancellationToken);
+    }
+
+    // Filled up with its first key.
+    private static SqlStatement ShortList(List<string> keys) =>
+        new(Keys, [.. KeyNames.Select((name, at) => (name, (object?)keys[at < keys.Count ? at : 0]))]);
+
+    // The names of a JSON object are the only list that both databases take as one parameter.
+    private static SqlStatement LongList(List<string> keys)
+    {
+        var text = new ArrayBufferWriter<byte>();
+        using (var json = new Utf8JsonWriter(text))
         {
-            var values = KeyNames.Select((name, at) => (name, (object?)some[at < some.Length ? at : 0]));
-            rows.AddRange(await tables.ListAsync(new SqlStatement(sql, [.. query.Parameters, .. values]), read, cancellationToken));
+            json.WriteStartObject();
+            foreach (var key in keys)
+                json.WriteNumber(key, 0);
+            json.WriteEndObject();
         }
 
-        return rows;
+        return new("(SELECT key FROM json_each(json(@keys)))", ("@keys", Encoding.UTF8.GetString(text.WrittenSpan)));
     }
 }
