@@ -72,24 +72,25 @@ public readonly record struct EthereumAddress
     /// <summary><c>0x</c> and 40 hex digits with the checksum of EIP-55.</summary>
     public override string ToString()
     {
-        Span<char> digits = stackalloc char[2 * Size];
-        Span<byte> ascii = stackalloc byte[2 * Size];
+        Span<byte> text = stackalloc byte[TextLength];
+        "0x"u8.CopyTo(text);
+        var digits = text[2..];
         Convert.TryToHexStringLower(AsSpan(), digits, out _);
-        for (var i = 0; i < digits.Length; i++)
-            ascii[i] = (byte)digits[i];
 
         // A letter is a capital where the hash of the lower-case text has a high bit in the same hex digit.
         Span<byte> checksum = stackalloc byte[Keccak256.Size];
-        Keccak256.Hash(ascii, checksum);
-        for (var i = 0; i < digits.Length; i++)
+        Keccak256.Hash(digits, checksum);
+        for (var i = 0; i < Size; i++)
         {
-            var nibble = i % 2 == 0 ? checksum[i / 2] >> 4 : checksum[i / 2] & 0x0F;
-            if (nibble >= 8)
-                digits[i] = char.ToUpperInvariant(digits[i]);
+            Capitalise(ref digits[2 * i], checksum[i] >> 7);
+            Capitalise(ref digits[(2 * i) + 1], (checksum[i] >> 3) & 1);
         }
 
-        return $"0x{digits}";
+        return System.Text.Encoding.ASCII.GetString(text);
     }
+
+    // Only letters have bit 6, and capitals lack bit 5. Branches on a hash's bits would take as long as the hash.
+    private static void Capitalise(ref byte digit, int bit) => digit ^= (byte)(((digit >> 6) & bit) << 5);
 
     private static Refusal Malformed(string what) => new(RefusalCode.InputMalformed, what);
 }

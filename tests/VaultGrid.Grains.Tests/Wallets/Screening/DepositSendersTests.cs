@@ -58,7 +58,7 @@ public sealed class DepositSendersTests
             Moved("router", "customer"),
         ];
         var block = new BlockActivity(1, "", "", default, transfers) { SendersOf = _ => ["signer", callee] };
-        return [.. DepositSenders.InBlock(block, transfers[^1])!];
+        return [.. new BlockSenders(block).Of(transfers[^1])!];
 
         static ValueTransfer Moved(string from, string to) => new("hash", "log 0", from, to, 1) { Contract = "token" };
     }

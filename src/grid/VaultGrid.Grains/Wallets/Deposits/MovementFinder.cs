@@ -26,18 +26,22 @@ internal sealed class MovementFinder(
     /// <summary>The movements in the block's order, spent coins last. None has a state yet.</summary>
     public async Task<Outcome<List<Movement>>> FindAsync(BlockActivity block, BlockVisit visit, CancellationToken cancellationToken)
     {
-        var parties = block.Transfers.SelectMany(transfer => new[] { transfer.From, transfer.To }).OfType<string>();
-        var watchers = (await WatchersAsync(parties, block.Number, visit, cancellationToken)).ToLookup(address => (string?)address.Address);
+        var watchers = (await WatchersAsync(PartiesOf(block), block.Number, visit, cancellationToken)).ToLookup(address =>
+            (string?)address.Address
+        );
 
         var (found, assets) = (new List<Movement>(), new Dictionary<string, ChainAssets>());
-        foreach (var transfer in block.Transfers)
+        var senders = new BlockSenders(block);
+        foreach (var transfer in block.Transfers.Where(one => watchers.Contains(one.From) || watchers.Contains(one.To)))
         {
             foreach (var address in watchers[transfer.From].Concat(watchers[transfer.To]))
             {
                 if (!(await AssetsAsync(address.Account, transfer.Contract, assets, cancellationToken)).Is(out var known, out var refusal))
                     return refusal;
-                if (known.UnitOf(transfer.Contract) is { } asset)
-                    found.Add(MovementOf(block, transfer, address, asset));
+                if (known.UnitOf(transfer.Contract) is not { } asset)
+                    continue;
+                var movement = MovementOf(block, transfer, address, asset);
+                found.Add(movement.IsIncoming() ? movement with { Senders = senders.Of(transfer) } : movement);
             }
         }
 
@@ -58,6 +62,17 @@ internal sealed class MovementFinder(
         (await store.FindAddressesAsync(addresses, cancellationToken)).Where(address =>
             address.Chain == chain.Id && visit.Counts(address, block)
         );
+
+    private static IEnumerable<string> PartiesOf(BlockActivity block)
+    {
+        foreach (var transfer in block.Transfers)
+        {
+            if (transfer.From is { } sender)
+                yield return sender;
+            if (transfer.To is { } recipient)
+                yield return recipient;
+        }
+    }
 
     private static string IdOf(string identity) =>
         Convert.ToHexStringLower(Hash256.Sha256(Encoding.UTF8.GetBytes(identity)).AsSpan()[..16]);
@@ -81,7 +96,6 @@ internal sealed class MovementFinder(
             Asset = asset,
             Amount = transfer.Amount,
             Party = isIncoming ? transfer.From : transfer.To,
-            Senders = isIncoming ? DepositSenders.InBlock(block, transfer) : null,
             Transaction = transfer.Transaction,
             Position = transfer.Position,
             Output = transfer.Output,

@@ -11,23 +11,17 @@ internal sealed class DepositSenders(ChainLink chain)
     /// <summary>Stands for the senders that nobody can tell.</summary>
     public const string Untold = "";
 
-    // Each deposit of a transaction stores them.
-    private const int MostSenders = 100;
+    /// <summary>Each deposit of a transaction stores them.</summary>
+    public const int MostSenders = 100;
 
     private readonly Dictionary<string, TransactionSenders> _read = [];
 
-    /// <summary>What a block tells. Null where there is no more to tell than the transfer's own sender.</summary>
-    public static ImmutableList<string>? InBlock(BlockActivity block, ValueTransfer transfer)
+    /// <summary>Each sender once, and <see cref="Untold"/> for those that find no room.</summary>
+    public static ImmutableList<string> Bounded(IEnumerable<string> senders)
     {
-        if (transfer is not { Transaction: { } transaction, Position: not TransferPlaces.Value })
-            return null;
-        var named = block.SendersOf(transaction).ToList();
-        if (transfer.Output is not null)
-            return Bounded(named);
-        var payers = PayersOf(block, transfer);
-        return named is [var signer, var callee] && callee == transfer.Contract
-            ? Bounded([.. payers, signer])
-            : Bounded([.. payers, .. named, Untold]);
+        var all = senders.Distinct().ToList();
+        var kept = all.Where(sender => sender != Untold).Take(MostSenders).ToImmutableList();
+        return kept.Count < all.Count ? kept.Add(Untold) : kept;
     }
 
     /// <summary>Forgets what the nodes have told. A step asks about each transaction once.</summary>
@@ -56,23 +50,4 @@ internal sealed class DepositSenders(ChainLink chain)
             { Coin: not null, Screening: null } => false,
             _ => deposit.Senders?.Contains(Untold) is false,
         };
-
-    // A router may pass on what it took from somebody who neither signed nor called.
-    private static List<string> PayersOf(BlockActivity block, ValueTransfer transfer)
-    {
-        var payersOf = block
-            .Transfers.Where(other => other.Transaction == transfer.Transaction && other.Contract == transfer.Contract)
-            .ToLookup(other => other.To, other => other.From);
-        List<string> payers = transfer.From is { } last ? [last] : [];
-        for (var next = 0; next < payers.Count && payers.Count <= MostSenders; next++)
-            payers = [.. payers.Union(payersOf[payers[next]].OfType<string>())];
-        return payers;
-    }
-
-    private static ImmutableList<string> Bounded(IEnumerable<string> senders)
-    {
-        var all = senders.Distinct().ToList();
-        var kept = all.Where(sender => sender != Untold).Take(MostSenders).ToImmutableList();
-        return kept.Count < all.Count ? kept.Add(Untold) : kept;
-    }
 }

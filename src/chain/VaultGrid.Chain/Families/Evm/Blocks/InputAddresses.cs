@@ -18,12 +18,14 @@ internal static class InputAddresses
         var text = JsonMarshal.GetRawUtf8Value(input);
         if (!text.StartsWith("\"0x"u8))
             return found;
-        for (var groups = MemoryMarshal.Cast<byte, ulong>(text["\"0x".Length..^1]); groups.Length >= Word; groups = groups[1..])
+        var groups = MemoryMarshal.Cast<byte, ulong>(text["\"0x".Length..^1]);
+        while (groups.IndexOf(ZeroDigits) is >= 0 and var start && start + Word <= groups.Length)
         {
             // Amounts and offsets have a group of zeros there, and only one address in 800 million has.
-            var address = groups[Padding..Word];
-            if (!groups[..Padding].ContainsAnyExcept(ZeroDigits) && !address.Contains(ZeroDigits))
+            var address = groups.Slice(start + Padding, Word - Padding);
+            if (!groups.Slice(start, Padding).ContainsAnyExcept(ZeroDigits) && !address.Contains(ZeroDigits))
                 found.Add(new(Convert.FromHexString(MemoryMarshal.AsBytes(address))));
+            groups = groups[(start + 1)..];
         }
 
         return found;

@@ -42,9 +42,9 @@ internal sealed class ReceiptCheck(IBalanceHistory history, MovementFinder finde
     {
         if (block.LacksReceipts)
             return false;
-        var paid = block.Transfers.Select(transfer => (transfer.Transaction, transfer.To)).ToHashSet();
-        var unpaid = block.Payees.Where(payee => !paid.Contains(payee)).Select(payee => payee.Address);
-        return block.MayLackLogs || await FirstWatchedAsync(unpaid, cancellationToken) is not null;
+        HashSet<(string? Transaction, string? Address)> unpaid = [.. block.Payees];
+        unpaid.ExceptWith(block.Transfers.Select(transfer => (transfer.Transaction, transfer.To)));
+        return block.MayLackLogs || await FirstWatchedAsync(unpaid.Select(payee => payee.Address), cancellationToken) is not null;
     }
 
     private async Task<string?> FirstWatchedAsync(IEnumerable<string?> addresses, CancellationToken cancellationToken) =>
