@@ -312,12 +312,12 @@ public sealed class AuditTrailTests : IDisposable
 
         public CertificateKey PublicKey => key.PublicKey;
 
-        public byte[] Sign(ReadOnlySpan<byte> statement)
+        public byte[] SignDigest(Hash256 digest)
         {
             Entered.Set();
             Gate.Wait();
             Signatures++;
-            return key.Sign(statement);
+            return key.SignDigest(digest);
         }
 
         public void Dispose()

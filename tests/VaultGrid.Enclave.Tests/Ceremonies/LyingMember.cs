@@ -91,6 +91,8 @@ internal sealed class LyingMember : IStatementSigner, IDisposable
 
         public byte[] Sign(ReadOnlySpan<byte> statement) => device.SignBytes(statement.ToArray());
 
+        public byte[] SignDigest(Hash256 digest) => throw new NotSupportedException();
+
         public void Dispose() { }
     }
 }

@@ -50,6 +50,17 @@ public sealed class SharedEcdsaTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Part_is_signed_over_its_tagged_bytes()
+    {
+        await LinkAsync();
+        var (plan, request) = (await PrepareAsync(), Request("m"));
+        var parts = await CarryAsync(plan, await AllAsync(_ => Asking(plan, request)));
+        var letter = new WireReader(parts[0].Body.Span);
+        byte[] statement = [.. "VaultGrid/v1/session-message\0"u8, .. letter.Bytes(SessionPacket.BodyLimit)];
+        Assert.True(Honest.Inside.State.Certificate!.Key.VerifiesStatement(statement, letter.Bytes(EnclaveLimits.Statement)));
+    }
+
+    [Fact]
     public async Task Prepared_session_keeps_none_of_its_packets()
     {
         await LinkAsync();

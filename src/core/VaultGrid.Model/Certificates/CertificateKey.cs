@@ -81,8 +81,22 @@ public sealed class CertificateKey : IEquatable<CertificateKey>
     /// with SHA-256 and a salt of 32 bytes, for a device's key of any length.
     /// </summary>
     public bool VerifiesStatement(ReadOnlySpan<byte> statement, ReadOnlySpan<byte> signature) =>
-        _p256?.Verify(statement, signature)
-        ?? (Verifies(SignatureAlgorithm.RsaPssSha256, statement, signature) || SaltLength(statement, signature) is not null);
+        VerifiesDigest(Hash256.Sha256(statement), signature);
+
+    /// <summary>The same for a statement whose SHA-256 the caller has computed itself.</summary>
+    public bool VerifiesDigest(Hash256 digest, ReadOnlySpan<byte> signature)
+    {
+        if (_p256 is not null)
+            return _p256.VerifyDigest(digest.AsSpan(), signature);
+        WorkMeter.Add(Metered.PublicKeyOperations);
+        lock (_gate)
+        {
+            if (_rsa!.VerifyHash(digest.AsSpan(), signature, HashAlgorithmName.SHA256, RSASignaturePadding.Pss))
+                return true;
+        }
+
+        return _device is not null && PssSignature.SaltLength(_device, digest.AsSpan(), signature) is not null;
+    }
 
     /// <summary>
     /// Encrypts a short secret to this key, as a piece of a backup is: to P-256 a sealed box with the header as transcript and additional

@@ -68,7 +68,7 @@ public sealed class RoundMessage
     /// <summary>The canonical encoding: what is signed, and then sealed.</summary>
     public ReadOnlySpan<byte> Bytes => _bytes;
 
-    /// <summary>The hash of the encoding.</summary>
+    /// <summary>SHA-256 of the encoding under the tag <c>session-message</c>: the digest that the sender's D key signs.</summary>
     public Hash256 Hash { get; }
 
     /// <summary>Who sent it.</summary>

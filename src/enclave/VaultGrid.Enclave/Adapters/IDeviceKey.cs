@@ -9,5 +9,8 @@ internal interface IDeviceKey : IDisposable
     /// <summary>
     /// Signs a tagged statement: ECDSA P-256 with SHA-256 (DER), or RSA-PSS with SHA-256 and the salt that the hardware takes.
     /// </summary>
-    byte[] Sign(ReadOnlySpan<byte> statement);
+    byte[] Sign(ReadOnlySpan<byte> statement) => SignDigest(Hash256.Sha256(statement));
+
+    /// <summary>The same for a statement whose SHA-256 this enclave has computed. Never pass a digest that came in a call.</summary>
+    byte[] SignDigest(Hash256 digest);
 }

@@ -21,7 +21,7 @@ internal sealed class SessionMail(SessionCast cast) : IDisposable
     /// <summary>Signs and seals.</summary>
     public SessionPacket Pack(RoundMessage message, IDeviceKey device)
     {
-        var letter = new WireWriter().Bytes(message.Bytes).Bytes(device.Sign(Statement(message)));
+        var letter = new WireWriter().Bytes(message.Bytes).Bytes(device.SignDigest(message.Hash));
         var body = message.Receiver == RoundMessage.Coordinator ? letter.ToArray() : Seal(message, letter.Written);
         return new SessionPacket(message.Header.Session, message.Round, message.Sender, message.Receiver, body);
     }
@@ -51,7 +51,7 @@ internal sealed class SessionMail(SessionCast cast) : IDisposable
                 return Mismatch("what was sealed is no message");
             if (message.Round != packet.Round || message.Sender != packet.Sender || message.Receiver != packet.Receiver)
                 return Mismatch("it says another place inside than outside");
-            return cast.Peers[message.Sender].Device.VerifiesStatement(Statement(message), signature)
+            return cast.Peers[message.Sender].Device.VerifiesDigest(message.Hash, signature)
                 ? message
                 : Mismatch($"the signature of {cast.Peers[message.Sender].Node} is not over it");
         }
@@ -83,7 +83,7 @@ internal sealed class SessionMail(SessionCast cast) : IDisposable
             || message.Receiver != packet.Receiver
         )
             return Mismatch("it is not of this session, or says another place inside than outside");
-        return !verifies || peers[message.Sender].Device.VerifiesStatement(Statement(message), signature)
+        return !verifies || peers[message.Sender].Device.VerifiesDigest(message.Hash, signature)
             ? message
             : Mismatch($"the signature of {peers[message.Sender].Node} is not over it");
     }
@@ -125,8 +125,6 @@ internal sealed class SessionMail(SessionCast cast) : IDisposable
     // Commitments to nonces are public: what is for the coordinator in this round is for all.
     private static bool IsForAll(SessionHeader header, byte round) =>
         header.Protocol == FrostProtocol.Name && round == FrostProtocol.CommitmentRound;
-
-    private static byte[] Statement(RoundMessage message) => Tagged.Statement("session-message", message.Bytes);
 
     private byte[] AdditionalData(byte round, byte sender, byte receiver) =>
         Tagged.Statement(

@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using VaultGrid.Crypto.Pkcs11;
 
 namespace VaultGrid.Enclave;
@@ -45,13 +44,13 @@ internal sealed class Pkcs11DeviceKey : IDeviceKey
     }
 
     /// <inheritdoc/>
-    public byte[] Sign(ReadOnlySpan<byte> statement)
+    public byte[] SignDigest(Hash256 digest)
     {
-        var hash = SHA256.HashData(statement);
+        var hash = digest.ToArray();
         var signature = _token.Use(session => session.Sign(Handle(session), _rsa ? Cryptoki.RsaPss : Cryptoki.Ecdsa, hash));
 
         // What a faulty device computes could give the key away: nothing leaves unverified.
-        return PublicKey.VerifiesStatement(statement, signature)
+        return PublicKey.VerifiesDigest(digest, signature)
             ? signature
             : throw new AdapterException($"a signature of the token '{_token.Label}' did not verify");
     }

@@ -17,10 +17,10 @@ internal sealed class SoftwareP256Key : IDeviceKey
     public CertificateKey PublicKey { get; }
 
     /// <inheritdoc/>
-    public byte[] Sign(ReadOnlySpan<byte> statement)
+    public byte[] SignDigest(Hash256 digest)
     {
         lock (_gate)
-            return _key.Sign(statement);
+            return _key.SignDigest(digest);
     }
 
     /// <inheritdoc/>

@@ -18,14 +18,14 @@ internal sealed class SoftwareRsaKey : IDeviceKey
     public CertificateKey PublicKey { get; }
 
     /// <inheritdoc/>
-    public byte[] Sign(ReadOnlySpan<byte> statement)
+    public byte[] SignDigest(Hash256 digest)
     {
         byte[] signature;
         lock (_gate)
-            signature = _key.SignData(statement, HashAlgorithmName.SHA256, RSASignaturePadding.Pss);
+            signature = _key.SignHash(digest.AsSpan(), HashAlgorithmName.SHA256, RSASignaturePadding.Pss);
 
         // A faulty CRT computation gives the factors away: nothing leaves unverified.
-        return PublicKey.VerifiesStatement(statement, signature)
+        return PublicKey.VerifiesDigest(digest, signature)
             ? signature
             : throw new CryptographicException("A signature of the device key did not verify.");
     }

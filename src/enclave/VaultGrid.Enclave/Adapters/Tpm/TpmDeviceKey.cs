@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-
 namespace VaultGrid.Enclave;
 
 /// <summary>A D key in a TPM: it signs there.</summary>
@@ -9,10 +7,10 @@ internal sealed class TpmDeviceKey(Tpm tpm, TpmBlob key, bool rsa, CertificateKe
     public CertificateKey PublicKey => publicKey;
 
     /// <inheritdoc/>
-    public byte[] Sign(ReadOnlySpan<byte> statement)
+    public byte[] SignDigest(Hash256 digest)
     {
         // TPMT_SIGNATURE: algorithm (2), hash (2), then r and s, or one number.
-        var reader = new WireReader(tpm.Sign(key, SHA256.HashData(statement)));
+        var reader = new WireReader(tpm.Sign(key, digest.ToArray()));
         reader.Fixed(2 * sizeof(ushort));
         var first = TpmWire.Sized(ref reader);
         var second = rsa ? default : TpmWire.Sized(ref reader);
@@ -21,7 +19,7 @@ internal sealed class TpmDeviceKey(Tpm tpm, TpmBlob key, bool rsa, CertificateKe
         var signature = rsa ? first.ToArray() : DeviceKeyInfo.Signature(first, second);
 
         // What a faulty device computes could give the key away: nothing leaves unverified.
-        return publicKey.VerifiesStatement(statement, signature)
+        return publicKey.VerifiesDigest(digest, signature)
             ? signature
             : throw new AdapterException("a signature of the TPM did not verify");
     }
