@@ -1,6 +1,8 @@
+using System.Diagnostics.CodeAnalysis;
 using System.Numerics;
 using System.Runtime.CompilerServices;
 using System.Runtime.Intrinsics;
+using System.Runtime.Intrinsics.X86;
 
 namespace VaultGrid.Crypto;
 
@@ -15,7 +17,7 @@ internal interface IKeccakLanes<TLane>
     /// <summary>a ⊕ (¬b ∧ c).</summary>
     static abstract TLane XorAndNot(TLane a, TLane b, TLane c);
 
-    static abstract TLane RotateLeft(TLane a, int bits);
+    static abstract TLane RotateLeft(TLane a, [ConstantExpected] byte bits);
 }
 
 /// <summary>One state, on any processor.</summary>
@@ -27,12 +29,15 @@ internal readonly struct OneKeccakLane : IKeccakLanes<ulong>
 
     public static ulong XorAndNot(ulong a, ulong b, ulong c) => a ^ (~b & c);
 
-    public static ulong RotateLeft(ulong a, int bits) => BitOperations.RotateLeft(a, bits);
+    public static ulong RotateLeft(ulong a, [ConstantExpected] byte bits) => BitOperations.RotateLeft(a, bits);
 }
 
 /// <summary>Four states, where <see cref="Vector256.IsHardwareAccelerated"/>.</summary>
 internal readonly struct FourKeccakLanes : IKeccakLanes<Vector256<ulong>>
 {
+    // The truth table that VPTERNLOG takes: the function of its three columns.
+    private const byte XorAndNotTable = 0xF0 ^ (~0xCC & 0xAA);
+
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static Vector256<ulong> Broadcast(ulong value) => Vector256.Create(value);
 
@@ -40,8 +45,10 @@ internal readonly struct FourKeccakLanes : IKeccakLanes<Vector256<ulong>>
     public static Vector256<ulong> Xor(Vector256<ulong> a, Vector256<ulong> b) => a ^ b;
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public static Vector256<ulong> XorAndNot(Vector256<ulong> a, Vector256<ulong> b, Vector256<ulong> c) => a ^ Vector256.AndNot(c, b);
+    public static Vector256<ulong> XorAndNot(Vector256<ulong> a, Vector256<ulong> b, Vector256<ulong> c) =>
+        Avx512F.VL.IsSupported ? Avx512F.VL.TernaryLogic(a, b, c, XorAndNotTable) : a ^ Vector256.AndNot(c, b);
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public static Vector256<ulong> RotateLeft(Vector256<ulong> a, int bits) => (a << bits) | (a >>> (64 - bits));
+    public static Vector256<ulong> RotateLeft(Vector256<ulong> a, [ConstantExpected] byte bits) =>
+        Avx512F.VL.IsSupported ? Avx512F.VL.RotateLeft(a, bits) : (a << bits) | (a >>> (64 - bits));
 }
