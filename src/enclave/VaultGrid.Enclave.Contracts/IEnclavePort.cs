@@ -31,7 +31,7 @@ public static class EnclavePortExtensions
         ArgumentNullException.ThrowIfNull(call);
         var writer = new WireWriter(UsualCall);
         call.Write(writer);
-        var outcome = await port.CallAsync(call.Kind, writer.ToArray(), cancellationToken).ConfigureAwait(false);
+        var outcome = await port.CallAsync(call.Kind, writer.WrittenMemory, cancellationToken).ConfigureAwait(false);
         return outcome.Is(out var body, out var refusal) ? Read(call, body) : refusal;
     }
 

@@ -22,7 +22,10 @@ public sealed class PreparedBox : IDisposable
     public byte[] Seal(ReadOnlySpan<byte> associatedData, ReadOnlySpan<byte> plaintext)
     {
         using var key = Interlocked.Exchange(ref _key, null) ?? throw new InvalidOperationException("This box was used already.");
-        return [.. _ephemeral, .. Aes256Gcm.Seal(key, plaintext, associatedData)];
+        var box = new byte[_ephemeral.Length + plaintext.Length + Aes256Gcm.Overhead];
+        _ephemeral.CopyTo(box, 0);
+        Aes256Gcm.SealInto(key, plaintext, associatedData, box.AsSpan(_ephemeral.Length));
+        return box;
     }
 
     /// <summary>Wipes the key unless it was used.</summary>

@@ -17,6 +17,9 @@ public sealed class WireWriter(int capacity = 256)
     /// <summary>What has been written so far.</summary>
     public ReadOnlySpan<byte> Written => _buffer.WrittenSpan;
 
+    /// <summary>The same, for whoever keeps it and is done with the writer.</summary>
+    public ReadOnlyMemory<byte> WrittenMemory => _buffer.WrittenMemory;
+
     /// <summary>A copy of what has been written.</summary>
     public byte[] ToArray() => _buffer.WrittenSpan.ToArray();
 

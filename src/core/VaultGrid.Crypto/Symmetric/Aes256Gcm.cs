@@ -53,17 +53,23 @@ public static class Aes256Gcm
     public static void Seal(SecretBytes key, SecretBuffer plaintext, ReadOnlySpan<byte> associatedData, Span<byte> destination)
     {
         ArgumentNullException.ThrowIfNull(plaintext);
+        SealInto(key, plaintext.Span, associatedData, destination);
+        GC.KeepAlive(plaintext);
+    }
+
+    /// <summary>The same for any bytes.</summary>
+    internal static void SealInto(SecretBytes key, ReadOnlySpan<byte> plaintext, ReadOnlySpan<byte> associatedData, Span<byte> destination)
+    {
         ArgumentOutOfRangeException.ThrowIfNotEqual(destination.Length, plaintext.Length + Overhead);
         using var cipher = Cipher(key);
         RandomNumberGenerator.Fill(destination[..NonceLength]);
         cipher.Encrypt(
             destination[..NonceLength],
-            plaintext.Span,
+            plaintext,
             destination[NonceLength..^TagLength],
             destination[^TagLength..],
             associatedData
         );
-        GC.KeepAlive(plaintext);
     }
 
     /// <summary>Checks and decrypts, into locked memory.</summary>

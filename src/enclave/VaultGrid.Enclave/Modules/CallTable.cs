@@ -44,7 +44,7 @@ internal sealed class CallTable
             var writer = new WireWriter();
             write(writer, value);
             return writer.Written.Length <= EnclaveLimits.Frame - 64
-                ? (ReadOnlyMemory<byte>)writer.ToArray()
+                ? writer.WrittenMemory
                 : new Refusal(RefusalCode.InputTooLarge, "the answer would be larger than a frame");
         };
     }
