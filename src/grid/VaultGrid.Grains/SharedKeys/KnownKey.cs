@@ -23,6 +23,9 @@ internal sealed record KnownKey(
     /// <summary>The holders, with the devices that took the place of lost ones.</summary>
     public IReadOnlyList<KeyHolder> Holders { get; private init; } = Certified.Version.Holders;
 
+    /// <summary>Computed once: it takes the whole policy, with its address book.</summary>
+    public Hash256 PolicyHash { get; } = Policy.Hash();
+
     /// <summary>The version in force.</summary>
     public KeyVersion Version => Certified.Version;
 

@@ -12,7 +12,7 @@ internal sealed partial class SharedKeyGrain
         if (!Known().Is(out var known, out var refusal))
             return refusal;
         if (kept.State.IsDeleted)
-            return new SharesReport(known.Policy.Hash(), known.Version.Faulty, []);
+            return new SharesReport(known.PolicyHash, known.Version.Faulty, []);
 
         var (key, census, _) =
             !fresh
@@ -44,7 +44,7 @@ internal sealed partial class SharedKeyGrain
             let version = EnclaveDocuments.Certified(learnt.Certified.Span).Value.Version
             where BackupLife.IsOutdated(version.Holders, version.Faulty, key.Holders, key.Version.Faulty)
             select version.Hash();
-        return new SharesReport(key.Policy.Hash(), key.Version.Faulty, [.. holders])
+        return new SharesReport(key.PolicyHash, key.Version.Faulty, [.. holders])
         {
             Outdated = [.. outdated],
             LastOfRemovedPasskeys = key.Policy.LastOfRemovedPasskeys(key.Evidence.ReadPolicies()),

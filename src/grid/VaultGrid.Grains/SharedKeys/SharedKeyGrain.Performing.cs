@@ -19,7 +19,7 @@ internal sealed partial class SharedKeyGrain
         }
         finally
         {
-            if (document.Request is ChangePolicyRequest change && Known().Value.Policy.Hash() == change.Replaces)
+            if (document.Request is ChangePolicyRequest change && Known().Value.PolicyHash == change.Replaces)
             {
                 _isPolicyInDoubt = true;
                 _rest = 1;

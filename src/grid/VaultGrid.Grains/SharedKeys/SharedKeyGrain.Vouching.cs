@@ -14,7 +14,7 @@ internal sealed partial class SharedKeyGrain
     {
         if (!InUse().Is(out var key, out _) || (key.Evidence.IsWhole() && !key.WasRestored))
             return;
-        var policy = key.Policy.Hash();
+        var policy = key.PolicyHash;
         bool IsCurrent(PolicyVoucher voucher) =>
             voucher.Policy == policy && (!key.WasRestored || voucher.Version.Number == key.Version.Number);
         int Given(PolicyVoucher? voucher) => voucher is not null && IsCurrent(voucher) ? voucher.Proofs.Count(proof => !proof.IsEmpty) : 0;

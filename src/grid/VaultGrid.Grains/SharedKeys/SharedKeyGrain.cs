@@ -229,7 +229,7 @@ internal sealed partial class SharedKeyGrain(
             Key = key.Version.Key,
             Kind = key.Birth.Kind.Name(),
             Clusters = [.. key.Nodes.Select(node => node.Cluster).Distinct()],
-            Policy = key.Policy.Hash(),
+            Policy = key.PolicyHash,
             PolicyDocument = key.PolicyDocument,
             Created = key.Evidence.Birth.Time,
             Certified = kept.State.Certified,

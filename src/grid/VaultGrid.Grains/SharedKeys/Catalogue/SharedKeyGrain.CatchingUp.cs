@@ -137,13 +137,13 @@ internal sealed partial class SharedKeyGrain
             IsAcrossSites(key)
             && !_hasOwnEvidence
             && census.Told.Any(entry => desk.Sites.IsLocal(entry.Node) && (entry.Said is not null || entry.KnowsNothing));
-        var isRival = key.WasRestored && first.PolicyNumber == key.Policy.Number && first.Policy != key.Policy.Hash();
-        if (first.PolicyNumber <= key.Policy.Number && !isRival && !(isOnTrial && first.Policy == key.Policy.Hash()))
+        var isRival = key.WasRestored && first.PolicyNumber == key.Policy.Number && first.Policy != key.PolicyHash;
+        if (first.PolicyNumber <= key.Policy.Number && !isRival && !(isOnTrial && first.Policy == key.PolicyHash))
             return;
         if (await ToldEvidence.AskAsync(desk, GrainFactory, agreed, _evidenceTurn++, cancellationToken) is not { } told)
             return;
 
-        if (first.Policy != key.Policy.Hash())
+        if (first.Policy != key.PolicyHash)
             await GrainFactory.KeepFormerPolicyAsync(key.PolicyDocument);
         await kept.WriteAsync(state => state.WithEvidence(told.Evidence, first.PolicyNumber), cancellationToken);
         _hasOwnEvidence = desk.Sites.IsLocal(told.Node);
