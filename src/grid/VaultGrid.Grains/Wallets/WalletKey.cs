@@ -94,7 +94,7 @@ internal sealed record WalletKey(Hash256 Key, KeyKind Kind, Hash256 PolicyHash, 
     )
     {
         if (Version is { } shared)
-            return shared.AccountRoot().Then(root => root.Derive(path.Steps));
+            return shared.AccountRoot().Then(root => ChildKeys.At(root, path));
         var derived = await grains
             .GetGrain<IClusterBridgeGrain>(cluster.ToString())
             .GetAccountAsync(Policy.KeyId, path.ToString(), cancellationToken);

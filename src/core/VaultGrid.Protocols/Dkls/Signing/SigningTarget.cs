@@ -1,6 +1,5 @@
 using VaultGrid.Crypto.Groups;
 using VaultGrid.Protocols.Sessions;
-using VaultGrid.Protocols.ThresholdEcdsa;
 
 namespace VaultGrid.Protocols.Dkls;
 
@@ -26,13 +25,8 @@ internal sealed record SigningTarget(Hash256 Approved, PublicScalar Digest, Publ
                     $"a key on {key.Group} has no children: expected the path m, not {approved.Path}"
                 );
 
-        var child = ChildKey.Root(root);
-        foreach (var step in approved.Path.Steps)
-        {
-            if (!child.Step(step).Is(out child, out var refusal))
-                return refusal;
-        }
-
+        if (!ChildKeys.Derive(root, approved.Path).Is(out var child, out var refusal))
+            return refusal;
         var account = key.Group.Decode(child.PublicKey.Compressed).Value;
         return new SigningTarget(approved.Hash, digest, child.Tweak, account);
     }

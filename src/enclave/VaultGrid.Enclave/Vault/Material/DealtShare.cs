@@ -109,7 +109,7 @@ internal sealed class DealtShare : ClusterSecret
     }
 
     /// <inheritdoc/>
-    public override Outcome<ExtendedPublicKey> PublicKeyAt(DerivationPath path) => Statement.ExtendedPublicKey.Derive([.. path.Steps]);
+    public override Outcome<ExtendedPublicKey> PublicKeyAt(DerivationPath path) => ChildKeys.At(Statement.ExtendedPublicKey, path);
 
     /// <inheritdoc/>
     public override void Destroy()

@@ -216,7 +216,7 @@ internal sealed class Share : KeyMaterial
     /// <inheritdoc/>
     public override Outcome<ExtendedPublicKey> PublicKeyAt(DerivationPath path) =>
         Key.ExtendedPublicKey is { } root
-            ? root.Derive([.. path.Steps])
+            ? ChildKeys.At(root, path)
             : new Refusal(RefusalCode.InputUnsupported, $"a key of kind {_kind.Name()} has no extended public keys");
 
     /// <inheritdoc/>

@@ -67,7 +67,7 @@ internal sealed record EcdsaVerifier(Hash256 Digest, DerivationPath Path, Public
         var root = new WireWriter().U32(0x0488B21E).U8(0).U32(0).U32(0).Fixed(key.ChainCode.Span).Fixed(key.PublicKey.Span);
         return ExtendedPublicKey
             .FromBytes(root.Written)
-            .Then(extended => extended.Derive([.. path.Steps]))
+            .Then(extended => ChildKeys.At(extended, path))
             .Then<EcdsaVerifier>(account => new EcdsaVerifier(digest, path, account.PublicKey, transaction));
     }
 }

@@ -1,4 +1,4 @@
-namespace VaultGrid.Enclave.Tests;
+namespace VaultGrid.Crypto.Tests;
 
 public sealed class RecentlyUsedTests
 {

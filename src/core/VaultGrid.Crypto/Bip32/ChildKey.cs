@@ -2,7 +2,7 @@ using System.Buffers.Binary;
 using System.Security.Cryptography;
 using VaultGrid.Crypto.Groups;
 
-namespace VaultGrid.Protocols.ThresholdEcdsa;
+namespace VaultGrid.Crypto;
 
 /// <summary>A non-hardened BIP-32 descendant of a threshold key: X' = X + τ·G, where τ is public.</summary>
 internal sealed record ChildKey(PublicScalar Tweak, ExtendedPublicKey Key)

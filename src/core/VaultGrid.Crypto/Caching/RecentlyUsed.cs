@@ -1,4 +1,4 @@
-namespace VaultGrid.Enclave;
+namespace VaultGrid.Crypto;
 
 /// <summary>
 /// Public values that were used lately, up to a weight: two generations, the young one becomes the old when it is half full, and what is
