@@ -23,11 +23,13 @@ internal sealed class HeldStore(ISqlTables tables, IGrainStorageSerializer seria
         return await tables.ListAsync(query, row => row.GetString(0), cancellationToken);
     }
 
+    // From the oldest sweep under way on, so that it doesn't walk over all that was frozen after its sweep.
     public async Task<IReadOnlyList<Movement>> ListInSweepsAsync(string account, CancellationToken cancellationToken)
     {
         var query = new SqlStatement(
             """
             SELECT record FROM wallet_movement WHERE account = @account AND screening = 'held' AND sweep IS NOT NULL
+                AND sweep >= (SELECT min(number) FROM wallet_sweep WHERE account = @account AND under_way)
                 AND (SELECT under_way FROM wallet_sweep WHERE account = @account AND number = wallet_movement.sweep)
             """,
             ("@account", account)
@@ -38,9 +40,10 @@ internal sealed class HeldStore(ISqlTables tables, IGrainStorageSerializer seria
     public async Task<IReadOnlyList<FrozenTrail>> TraceAsync(string chain, string? address, CancellationToken cancellationToken)
     {
         var drawnOn = new SqlStatement(
-            """
+            $"""
             SELECT DISTINCT address FROM wallet_movement AS frozen
-            WHERE chain = @chain AND counted = 'Frozen' AND coin IS NULL AND reference IS NOT NULL AND @address IN ('', address)
+            WHERE address {(address is null ? "<>" : "=")} @address
+                AND chain = @chain AND counted = 'Frozen' AND coin IS NULL AND reference IS NOT NULL
                 AND (
                     SELECT 1 FROM wallet_movement
                     WHERE address = frozen.address AND block >= frozen.block AND asset = frozen.asset AND kind IN ('outgoing', 'fee')

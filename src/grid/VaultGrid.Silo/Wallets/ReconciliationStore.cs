@@ -74,17 +74,17 @@ internal sealed class ReconciliationStore(ISqlTables tables, IGrainStorageSerial
             cancellationToken
         );
 
+    // By the index of listed accounts: that of places also has a hidden account for each address that was ever swept.
     public async Task<IReadOnlyList<string>> ListDueAsync(string chain, DateTimeOffset since, CancellationToken cancellationToken) =>
         await tables.ListAsync(
             new(
                 """
                 SELECT name FROM wallet_account
-                WHERE place > @after AND place < @before
+                WHERE NOT hidden AND name > '' AND substr(place, 1, length(@start)) = @start
                   AND EXISTS (SELECT 1 FROM wallet_address WHERE account = name)
                   AND COALESCE((SELECT started FROM wallet_reconciliation WHERE account = name ORDER BY number DESC LIMIT 1), 0) < @since
                 """,
-                ("@after", $"{chain} "),
-                ("@before", $"{chain}!"),
+                ("@start", $"{chain} "),
                 ("@since", since.ToUnixTimeMilliseconds())
             ),
             row => row.GetString(0),
