@@ -100,7 +100,7 @@ public sealed class PayingGrid : IAsyncDisposable
         await _receiver.StartAsync();
         options = options with
         {
-            Postgres = true,
+            Postgres = options.Inside is null,
             Chain = new LocalChainOptions { BlockTime = TimeSpan.FromSeconds(1) },
             StepTimeout = TimeSpan.FromMinutes(2),
             Settings = new Dictionary<string, string>(options.Settings)
