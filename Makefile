@@ -9,7 +9,7 @@ export CONFIGURATION
 # Analyzers take as long as the compiler. ANALYZE=1 runs them, as .ci/run does; so do editors and a plain `dotnet build`.
 export RunAnalyzers := $(if $(filter 1,$(ANALYZE)),true,false)
 
-.PHONY: help format build programs demo device enclave image test-image docs footprint picture test-build precompiled test test-grids test-slow test-all check conformance simulate chaos silos sites manifests kubernetes systemd fuzz mutate bench timing up install packages typescript clean setup
+.PHONY: help format build programs demo device enclave image test-image docs footprint counts picture test-build precompiled test test-grids test-slow test-all check conformance simulate chaos silos sites manifests kubernetes systemd fuzz mutate bench timing up install packages typescript clean setup
 .DEFAULT_GOAL := help
 
 help: ## say what there is
@@ -77,6 +77,9 @@ docs: build ## write docs/reference/commands.md, docs/reference/codes.md and the
 footprint: setup ## write the enclave's footprint.txt from its call graph
 	@eng/build tests/VaultGrid.Architecture.Tests/VaultGrid.Architecture.Tests.csproj
 	@VAULTGRID_RECORD=footprint eng/only VaultGrid.Architecture.Tests -class '*.FootprintTests'
+
+counts: test-build ## write the simulator's counts.txt, and list a payment's statements on PostgreSQL
+	@VAULTGRID_RECORD=counts eng/only VaultGrid.Grains.Tests -parallel none -explicit on -class '*.CountTests' -class '*.PostgresCountReport'
 
 picture: ## photograph the console of a development grid, as docs/console.png
 	@eng/setup test

@@ -9,4 +9,10 @@ if (args is [Worker.Argument])
     return 0;
 }
 
+if (args is [Counting.Argument])
+{
+    Worker.WarmUp();
+    return await Task.Run(() => Counting.RunAsync(Console.Out));
+}
+
 return await new SimulateCommand().RunAsync(args, Console.Error);

@@ -29,8 +29,8 @@ internal sealed class Scene
     /// <summary>Null in the life of a key alone.</summary>
     public Business? Business { get; }
 
-    /// <summary>The first day. Answers the programs that run from then on.</summary>
-    public async Task<IReadOnlyList<Task>> OpenAsync()
+    /// <summary>Starts the grid, and makes the key and its backup.</summary>
+    public async Task FoundAsync()
     {
         foreach (var site in Estate.Sites)
             await site.RestartAsync();
@@ -39,6 +39,12 @@ internal sealed class Scene
         await Key.CreateAsync();
         await World.SleepAsync(6);
         await Key.BackUpAsync();
+    }
+
+    /// <summary>The first day. Answers the programs that run from then on.</summary>
+    public async Task<IReadOnlyList<Task>> OpenAsync()
+    {
+        await FoundAsync();
         if (Business is null)
             await Key.SignAsync(Estate.Home);
         var programs = Business is null ? [] : await Business.OpenAsync(Key.Key);

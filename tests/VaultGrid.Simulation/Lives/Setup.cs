@@ -3,7 +3,7 @@ namespace VaultGrid.Simulation;
 /// <summary>A grid and its key. The last digit of a seed chooses one.</summary>
 internal sealed record Setup(string Name, KeyKind Kind, int Holders, int Nodes)
 {
-    private static readonly Setup Evm = new("wallet on an EVM chain", KeyKind.Ecdsa, Holders: 3, Nodes: 3) { HasWallet = true };
+    public static readonly Setup Evm = new("wallet on an EVM chain", KeyKind.Ecdsa, Holders: 3, Nodes: 3) { HasWallet = true };
     private static readonly Setup Bitcoin = Evm with { Name = "wallet on Bitcoin", IsBitcoin = true };
 
     private static readonly Setup[] All =
@@ -35,6 +35,9 @@ internal sealed record Setup(string Name, KeyKind Kind, int Holders, int Nodes)
 
     /// <summary>True where the dice don't decide that.</summary>
     public bool IsScreened { get; init; }
+
+    /// <summary>Likewise. Such a wallet isn't screened.</summary>
+    public bool HasTotal { get; init; }
 
     /// <summary>The ten thousands give some wallets a fourth holder, other sites, or a screener.</summary>
     public static Setup Of(int seed) =>

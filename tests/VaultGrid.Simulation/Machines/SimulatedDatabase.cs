@@ -33,7 +33,7 @@ internal sealed class SimulatedDatabase(World world, string folder)
 
     public void OnClosed() => _open.Clear();
 
-    private static SqliteConnection Open(string directory, string name)
+    public static SqliteConnection Open(string directory, string name)
     {
         var file = new SqliteConnectionStringBuilder { DataSource = Path.Combine(directory, name), Pooling = false };
         var connection = new SqliteConnection(file.ToString());

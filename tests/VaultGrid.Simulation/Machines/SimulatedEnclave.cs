@@ -10,6 +10,9 @@ internal sealed class SimulatedEnclave(World world, NodeId node, DirectoryInfo d
     private (SealedVault Vault, EnclaveCore Core)? _running;
     private TaskCompletionSource? _pause;
 
+    /// <summary>Tells the bytes of each call and its answer.</summary>
+    public event Action<EnclaveCallKind, int>? Answered;
+
     public NodeId Node => node;
 
     public bool HasWitnesses { get; init; } = true;
@@ -17,7 +20,7 @@ internal sealed class SimulatedEnclave(World world, NodeId node, DirectoryInfo d
     public INonceWitness? Nonces { get; init; }
 
     /// <summary>Sees its keys after each call.</summary>
-    public Action<VaultState>? Watcher { get; init; }
+    public Action<VaultState>? Watcher { get; set; }
 
     public Liar? Liar { get; set; }
 
@@ -110,6 +113,7 @@ internal sealed class SimulatedEnclave(World world, NodeId node, DirectoryInfo d
 
         // The log's own thread would do it at a time that no seed decides.
         vault.Trail.Flush();
+        Answered?.Invoke(kind, body.Length + (answer.Refusal is null ? answer.Value.Length : 0));
         Watcher?.Invoke(vault.State);
         if (answer.Refusal?.Code == RefusalCode.EnclaveFault)
             world.Break(Promise.NoFault, $"node {node} fails in a {kind} call");

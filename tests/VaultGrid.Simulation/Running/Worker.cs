@@ -59,23 +59,28 @@ internal sealed class Worker(CancellationToken interruption = default) : IDispos
     }
 
     // The SDK's first own call and the first key on secp256k1 draw something for the whole process. That must happen in no life.
-    private static void WarmUp()
+    public static void WarmUp()
     {
         SeededOpenSsl.DrawFrom(new Dice(0));
         _ = OwnCall.NoAnswerKey.Value;
         PrivateKey.Take(Hash256.Sha256([]).ToArray()).Value.Dispose();
     }
 
-    private Process Start()
+    /// <summary>This program on a loop: its own build, also where a test has only a copy of this assembly.</summary>
+    public static ProcessStartInfo OnLoop(string argument)
     {
-        // Its own build, also where a test has only a copy of this assembly.
         var own = new DirectoryInfo(AppContext.BaseDirectory);
         var program = Path.Combine(own.Parent!.Parent!.FullName, "VaultGrid.Simulation", own.Name, "VaultGrid.Simulation.dll");
-        var start = new ProcessStartInfo(Repository.PathOf("eng/on-loop"), ["dotnet", program, Argument])
+        return new ProcessStartInfo(Repository.PathOf("eng/on-loop"), ["dotnet", program, argument])
         {
             RedirectStandardInput = true,
             RedirectStandardOutput = true,
         };
+    }
+
+    private Process Start()
+    {
+        var start = OnLoop(Argument);
         _folder = Directory.CreateTempSubdirectory("vg-worker-");
         start.Environment["TMPDIR"] = _folder.FullName;
         return Process.Start(start)!;

@@ -123,7 +123,7 @@ internal sealed class ReviewPlays(Scene scene)
         return found?.Id ?? "";
     }
 
-    private Task DecideAsync(string deposit, ReviewDecision decision)
+    public Task DecideAsync(string deposit, ReviewDecision decision)
     {
         var (site, clock) = (scene.Estate.Home, scene.World.Clock);
         var carol = new Reviewer(site.GridFor(Desk.Reviewer!.Certificate.Identity, clock), Desk.Reviewer, site.Cluster, scene.Key.Key)

@@ -131,7 +131,7 @@ internal sealed class Business
         }
     }
 
-    private Task ScreenAsync(Hash256 key)
+    public Task ScreenAsync(Hash256 key)
     {
         var (site, clock) = (_desk.Estate.Home, _desk.World.Clock);
         var screener = new Screener(site.GridFor(_desk.Screener.Certificate.Identity, clock), _desk.Screener, site.Cluster, key)

@@ -20,8 +20,8 @@ internal sealed class Desk : IDisposable
         Reviewer = setup.IsScreened ? NewIdentity("carol") : null;
         Grid = estate.Home.GridFor(Backend.Certificate.Identity, World.Clock);
         OwnKey = setup.HasOwnKey ? PrivateKey.Take(RandomNumberGenerator.GetBytes(32)).Value : null;
-        IsScreened = setup.IsScreened || (!setup.HasOwnKey && dice.OneIn(4));
-        Total = setup is { HasOwnKey: false, IsScreened: false } && dice.OneIn(5) ? 4 : null;
+        IsScreened = setup.IsScreened || (setup is { HasOwnKey: false, HasTotal: false } && dice.OneIn(4));
+        Total = setup.HasTotal || (setup is { HasOwnKey: false, IsScreened: false } && dice.OneIn(5)) ? 4 : null;
     }
 
     public Estate Estate { get; }

@@ -17,7 +17,7 @@ internal sealed class SimulatedChain
     /// <summary>Of each branch of a Bitcoin account.</summary>
     public const int Addresses = 30;
 
-    private const int BlockSeconds = 4;
+    public const int BlockSeconds = 4;
 
     private readonly World _world;
 

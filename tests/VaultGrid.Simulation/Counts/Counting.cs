@@ -1,0 +1,61 @@
+using System.Text.Json;
+
+namespace VaultGrid.Simulation;
+
+/// <summary>The lines of counts.txt, and what has grown or failed.</summary>
+internal sealed record CountReport(List<string> Table, List<string> Faults);
+
+/// <summary>Counts each desk twice: as it is, and beside ten times the rows that it has stored by then.</summary>
+internal static class Counting
+{
+    public const string Argument = "--counts";
+
+    private static readonly Setup[] Setups =
+    [
+        Setup.Evm with
+        {
+            Name = "Under a total",
+            HasTotal = true,
+        },
+        Setup.Evm with
+        {
+            Name = "Screened",
+            IsScreened = true,
+        },
+    ];
+
+    public static async Task<int> RunAsync(TextWriter output)
+    {
+        SqliteMeter.Install();
+        var (report, parts) = (new CountReport([], []), new List<string>());
+        foreach (var setup in Setups)
+        {
+            using var world = new World(seed: 1);
+            await world.SleepAsync(1);
+            var scene = new Scene(world, setup);
+            using var desk = scene.Business!.Desk;
+            await Task.WhenAny(world.WatchAsync(() => CountAsync(scene, setup.Name, report, parts)), world.Failure);
+            if (world.Failure.IsCompleted)
+                report.Faults.Add($"{setup.Name}: {(await world.Failure).How}");
+            await scene.Estate.EndAsync();
+        }
+
+        report.Table.AddRange(parts);
+        await output.WriteLineAsync(JsonSerializer.Serialize(report));
+        return 0;
+    }
+
+    private static async Task CountAsync(Scene scene, string name, CountReport report, List<string> parts)
+    {
+        var (desk, database) = (new CountedDesk(scene), scene.Estate.Home.Database);
+        await desk.OpenAsync();
+        var few = await desk.CountAsync(() => StoredRows.FillEmpty(database));
+        report.Table.AddRange(CountTable.Totals(name, few));
+        parts.AddRange(Measure.All.Where(measure => measure.IsListed).SelectMany(measure => CountTable.Parts(name, few, measure)));
+
+        await desk.OpenAccountsAsync((StoredRows.Factor - 1) * scene.Business!.Desk.Accounts.Count);
+        var many = await desk.CountAsync(() => StoredRows.Multiply(database));
+        report.Table.AddRange(CountTable.Totals($"{name}, beside ten times the rows", many));
+        report.Faults.AddRange(few.Zip(many, Growth.Between).SelectMany(grown => grown).Select(growth => $"{name}, {growth}"));
+    }
+}
