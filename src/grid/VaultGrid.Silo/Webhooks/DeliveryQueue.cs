@@ -59,11 +59,15 @@ internal sealed class DeliveryQueue(ISqlTables tables, IGrainStorageSerializer s
         );
         if (!await tables.TryWriteAsync(taking, [], CancellationToken.None))
             return [];
+
+        // Without the subquery, SQLite walks all of the webhook's deliveries.
         return await tables.ListAsync(
             new(
                 """
                 SELECT position, place, event, type, tries FROM webhook_delivery
-                WHERE webhook = @webhook AND state = @pending AND due = @due ORDER BY position
+                WHERE webhook = @webhook AND position IN (
+                    SELECT position FROM webhook_delivery WHERE webhook = @webhook AND state = @pending AND due = @due)
+                ORDER BY position
                 """,
                 taken
             ),
