@@ -1,3 +1,4 @@
+using Npgsql;
 using VaultGrid.Grains.Events;
 using VaultGrid.Grains.Wallets;
 using VaultGrid.Silo.Engine.State;
@@ -43,6 +44,21 @@ public sealed class WalletStoreTests
             types,
             await tables.ListAsync(new("SELECT type FROM event_outbox ORDER BY arrival"), row => row.GetString(0), Cancellation)
         );
+    }
+
+    [Fact]
+    public async Task In_PostgreSQL_a_commit_that_fails_after_its_statement_is_not_taken_for_stored()
+    {
+        await using var source = await SharedPostgres.OpenDatabaseAsync();
+        var tables = new PostgresTables(source, prepares: true);
+        var store = new WalletStore(tables, new GridStateSerializer(GrainAssemblies.All));
+        await store.AddAsync(Account("one"), "chain 0xa 1");
+        await tables.WriteAsync([new("ALTER TABLE wallet_payment ADD UNIQUE (state) DEFERRABLE INITIALLY DEFERRED")], Cancellation);
+
+        var fault = await Assert.ThrowsAsync<PostgresException>(() => store.CommitAsync(new(Account("one"), [Paid("a", 1), Paid("b", 2)])));
+
+        Assert.Equal(PostgresErrorCodes.UniqueViolation, fault.SqlState);
+        Assert.Equal(0, await store.FindVersionAsync("one", Cancellation));
     }
 
     [Fact]
