@@ -1,10 +1,12 @@
 using System.Text;
 using System.Text.Json;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging.Abstractions;
 using Npgsql;
 using Orleans.Storage;
 using VaultGrid.Grains.Events;
 using VaultGrid.Grains.Tests.History;
+using VaultGrid.Grains.Tests.Wallets;
 using VaultGrid.Silo.Events;
 using VaultGrid.Silo.Storage.Postgres;
 using VaultGrid.Silo.Webhooks;
@@ -186,18 +188,42 @@ public sealed class WebhookTests(FeedSite feed) : IAsyncLifetime
     [Fact]
     public async Task Page_is_not_taken_after_its_webhook_changed_or_a_failover_lost_its_events()
     {
-        await Ops.AddAsync(Ledger, Cancellation);
-        var (store, queue) = (Site.Service<WebhookStore>(), Site.Service<DeliveryQueue>());
-        var before = (await store.FindAsync(Name, Cancellation))!;
-        var webhook = before with { Disabled = "a test", Version = before.Version + 1 };
-        Assert.True(await store.SaveAsync(webhook));
-        await RaiseBurstAsync();
-        var from = (string)(await Site.SqlAsync("SELECT reached FROM webhook"))!;
+        var (webhook, from, _, _) = await UntouchedBurstAsync();
+        var queue = Site.Service<DeliveryQueue>();
         var to = FeedCursor.From((await feed.FromNowAsync()).After!).Value;
 
-        Assert.False(await queue.AddAsync(before, from, to.ToString(), []));
+        Assert.False(await queue.AddAsync(webhook with { Version = webhook.Version - 1 }, from, to.ToString(), []));
         Assert.False(await queue.AddAsync(webhook, from, (to with { Mark = to.Mark ^ 1 }).ToString(), []));
         Assert.True(await queue.AddAsync(webhook, from, to.ToString(), []));
+    }
+
+    [Fact]
+    public async Task Page_is_not_posted_if_its_webhook_is_recalled_while_it_is_being_taken()
+    {
+        var work = await UntouchedBurstAsync();
+        var (store, seal, time) = (Site.Service<WebhookStore>(), Site.Service<WebhookSeal>(), TimeProvider.System);
+        var tables = new FailingTables(new PostgresTables(Site.Service<NpgsqlDataSource>()));
+        var queue = new DeliveryQueue(tables, Site.Service<IGrainStorageSerializer>());
+        var desk = ActivatorUtilities.CreateInstance<WebhookDesk>(Site.Service<IServiceProvider>(), queue);
+        using var worker = new WebhookWorker(store, desk, new(Site.Service<DeliveryQueue>(), time), seal, time, NullLogger.Instance);
+        tables.BeforeWrite = () => Task.Run(worker.Recall, Cancellation);
+
+        worker.Start(work, () => { }, Cancellation);
+        await worker.WaitUntilIdleAsync();
+
+        Assert.Empty(_inbox.All);
+        Assert.Equal(Burst, (await StatusAsync()).Pending);
+    }
+
+    [Fact]
+    public async Task Cursor_that_a_failover_lost_together_with_its_event_is_no_gap()
+    {
+        await Ops.AddAsync(Ledger, Cancellation);
+        var readBefore = await WorkAsync() with { Reached = new FeedCursor(999_999, 1).ToString() };
+
+        await Site.Service<WebhookDesk>().CollectAsync(readBefore, AtOnce, Cancellation);
+
+        Assert.Null((await WorkAsync()).Webhook.Disabled);
     }
 
     [Fact]
@@ -422,6 +448,19 @@ public sealed class WebhookTests(FeedSite feed) : IAsyncLifetime
         await _inbox.UntilAsync(Burst + AtOnce);
         return answer;
     }
+
+    // The webhook is disabled, so that the silo's own worker leaves it alone.
+    private async Task<WebhookWork> UntouchedBurstAsync()
+    {
+        await Ops.AddAsync(Ledger with { Types = ["alarm"] }, Cancellation);
+        var webhook = (await WorkAsync()).Webhook;
+        Assert.True(await Site.Service<WebhookStore>().SaveAsync(webhook with { Disabled = "a test", Version = webhook.Version + 1 }));
+        await RaiseBurstAsync();
+        return await WorkAsync();
+    }
+
+    private async Task<WebhookWork> WorkAsync() =>
+        Assert.Single(await Site.Service<WebhookStore>().ListWorkAsync(DateTimeOffset.UtcNow, Cancellation));
 
     private Task RaiseBurstAsync()
     {

@@ -1,11 +1,10 @@
 using System.Data.Common;
 using VaultGrid.Silo.Storage;
-using VaultGrid.Silo.Wallets;
 
 namespace VaultGrid.Grains.Tests.Wallets;
 
 /// <summary>The real tables, whose writes fail before or after they take effect.</summary>
-internal sealed class FailingTables(SqliteWalletTables tables) : ISqlTables
+internal sealed class FailingTables(ISqlTables tables) : ISqlTables
 {
     private int _writes;
 

@@ -38,6 +38,9 @@ internal sealed class WebhookCourier(WebhookDesk desk, DeliveryEndings endings, 
         }
     }
 
+    /// <summary>How often deliveries were recalled so far.</summary>
+    public int Recalls => Volatile.Read(ref _recalls);
+
     /// <summary>Waits until another try could start.</summary>
     public async Task WaitForSlotAsync(CancellationToken cancellationToken)
     {
@@ -45,11 +48,21 @@ internal sealed class WebhookCourier(WebhookDesk desk, DeliveryEndings endings, 
         _slots.Release();
     }
 
-    /// <summary>Starts the tries in their order, with the webhook's opened secrets. Ends when all are recorded.</summary>
-    public async Task CarryAsync(Webhook webhook, Webhook opened, IReadOnlyList<Delivery> taken, CancellationToken cancellationToken)
+    /// <summary>
+    /// Starts the tries in their order, with the webhook's opened secrets, and ends when all are recorded. Callers read
+    /// <paramref name="recalls"/> before they take the deliveries, so that a recall during that commit counts too.
+    /// </summary>
+    public async Task CarryAsync(
+        Webhook webhook,
+        Webhook opened,
+        IReadOnlyList<Delivery> taken,
+        int recalls,
+        CancellationToken cancellationToken
+    )
     {
         using var hold = new CancellationTokenSource(LongestHold, time);
-        var recalls = Hold(taken.Count);
+        lock (_gate)
+            _held += taken.Count;
         await Task.WhenAll(taken.Select(DeliverAsync));
 
         async Task DeliverAsync(Delivery delivery)
@@ -82,7 +95,7 @@ internal sealed class WebhookCourier(WebhookDesk desk, DeliveryEndings endings, 
         }
     }
 
-    /// <summary>Starts none of the deliveries that wait now, because their webhook has changed.</summary>
+    /// <summary>Starts none of the deliveries that wait or are being taken now, because their webhook has changed.</summary>
     public void Recall()
     {
         lock (_gate)
@@ -90,16 +103,6 @@ internal sealed class WebhookCourier(WebhookDesk desk, DeliveryEndings endings, 
     }
 
     public void Dispose() => _slots.Dispose();
-
-    // Gives the number of recalls so far.
-    private int Hold(int count)
-    {
-        lock (_gate)
-        {
-            _held += count;
-            return _recalls;
-        }
-    }
 
     private bool MayStart(int recalls)
     {

@@ -124,6 +124,10 @@ internal sealed partial class WebhookDesk(
     // Its receiver must not take the feed for whole, so people have to enable it.
     private async Task SkipGapAsync(WebhookWork work, EventQuery query, CancellationToken cancellationToken)
     {
+        // Since the cursor was read, another silo may have moved it on, or a failover back.
+        var stored = await store.ListWorkAsync(time.GetUtcNow(), cancellationToken);
+        if (stored.Find(current => current.Webhook.Id == work.Webhook.Id)?.Reached != work.Reached)
+            return;
         if (!(await FeedOf(work.Webhook).ListAsync(query with { After = null }, cancellationToken)).Is(out var oldest, out _))
             return;
         const string Why = "events were removed before it got them; once enabled, it goes on with the oldest that were kept";

@@ -67,14 +67,15 @@ internal sealed partial class WebhookDispatcher(
             var signable = await _secrets.TendAsync(all.Select(work => work.Webhook));
             var enabled = all.FindAll(work => work.Webhook.Disabled is null);
             _disabled = all.Count - enabled.Count;
-            foreach (var (id, worker) in _workers.Where(known => !enabled.Exists(work => work.Webhook.Id == known.Key)).ToList())
+            var served = enabled.FindAll(work => signable.Contains(work.Webhook.Id));
+            foreach (var (id, worker) in _workers.Where(known => !served.Exists(work => work.Webhook.Id == known.Key)).ToList())
             {
                 worker.Recall();
                 if (worker.IsIdle && _workers.Remove(id))
                     worker.Dispose();
             }
 
-            foreach (var work in enabled.Where(work => signable.Contains(work.Webhook.Id)))
+            foreach (var work in served)
                 Start(work, stoppingToken);
             _isFailing = false;
             return enabled.Count > 0;

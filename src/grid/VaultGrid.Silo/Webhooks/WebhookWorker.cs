@@ -56,7 +56,7 @@ internal sealed partial class WebhookWorker(
 
             // Tries that end together share their trips to the database.
             await Task.Delay(Gathering, time, stoppingToken);
-            var room = _courier.Room;
+            var (room, recalls) = (_courier.Room, _courier.Recalls);
             if (room == 0)
                 return;
 
@@ -66,7 +66,7 @@ internal sealed partial class WebhookWorker(
             if (seal.Open(webhook) is not { } opened)
                 return;
             var taken = await desk.TakeAsync(webhook, room, stoppingToken);
-            Carry(webhook, opened, taken, stoppingToken);
+            Carry(webhook, opened, taken, recalls, stoppingToken);
             if (taken.Count < room)
                 return;
         }
@@ -74,19 +74,21 @@ internal sealed partial class WebhookWorker(
 
     private async Task CollectAsync(WebhookWork work, Action hurry, CancellationToken stoppingToken)
     {
+        var recalls = _courier.Recalls;
+
         // New events pass no backlog: they join the queue behind it.
         var taking = _taking;
         await taking.WaitAsync(HeadStart, time, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         var (taken, hasMore) = await desk.CollectAsync(work, taking.IsCompleted ? _courier.Room : 0, stoppingToken);
         if (taken.Count > 0 && seal.Open(work.Webhook) is { } opened)
-            Carry(work.Webhook, opened, taken, stoppingToken);
+            Carry(work.Webhook, opened, taken, recalls, stoppingToken);
         if (hasMore)
             hurry();
     }
 
-    private void Carry(Webhook webhook, Webhook opened, List<Delivery> taken, CancellationToken stoppingToken)
+    private void Carry(Webhook webhook, Webhook opened, List<Delivery> taken, int recalls, CancellationToken stoppingToken)
     {
-        var carrying = RunAsync(webhook, () => _courier.CarryAsync(webhook, opened, taken, stoppingToken), stoppingToken);
+        var carrying = RunAsync(webhook, () => _courier.CarryAsync(webhook, opened, taken, recalls, stoppingToken), stoppingToken);
         lock (_gate)
         {
             _carrying.RemoveAll(task => task.IsCompleted);
