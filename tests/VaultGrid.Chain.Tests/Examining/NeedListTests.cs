@@ -32,11 +32,11 @@ public sealed partial class NeedListTests
     [Fact]
     public void The_tables_of_the_manual_are_made_from_the_lists()
     {
-        AssertTable("chains.md", EvmNeeds.All);
-        AssertTable("bitcoin.md", BitcoinNeeds.All);
+        AssertTable("EVM methods", EvmNeeds.All);
+        AssertTable("Bitcoin methods", BitcoinNeeds.All);
     }
 
-    private static void AssertTable(string page, IEnumerable<NodeNeed> needs)
+    private static void AssertTable(string section, IEnumerable<NodeNeed> needs)
     {
         var rows =
             from need in needs
@@ -44,11 +44,12 @@ public sealed partial class NeedListTests
             group $"`{need.Method}` {need.Use}".TrimEnd() by (need.Weight, need.Without) into same
             select $"| {string.Join(", ", same)} | {same.Key.Weight} | {same.Key.Without} |\n";
         var table = Heading + Identifier().Replace(string.Concat(rows), "`$0`");
-        var path = Repository.PathOf("docs", page);
+        var path = Repository.PathOf("docs/reference/chain-nodes.md");
+        var start = File.ReadAllText(path).IndexOf($"## {section}\n", StringComparison.Ordinal);
         if (Environment.GetEnvironmentVariable("VAULTGRID_RECORD") == "docs")
-            File.WriteAllText(path, Table().Replace(File.ReadAllText(path), table));
+            File.WriteAllText(path, Table().Replace(File.ReadAllText(path), table, count: 1, start));
 
-        Assert.Equal(table, Table().Match(File.ReadAllText(path)).Value);
+        Assert.Equal(table, Table().Match(File.ReadAllText(path), start).Value);
     }
 
     // Without the lists and their probes.

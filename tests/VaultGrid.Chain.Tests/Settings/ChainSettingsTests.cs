@@ -7,6 +7,7 @@ namespace VaultGrid.Chain.Tests;
 public sealed class ChainSettingsTests
 {
     private static readonly string Manual = File.ReadAllText(Repository.PathOf("docs/build/chains.md"));
+    private static readonly string Reference = File.ReadAllText(Repository.PathOf("docs/reference/chain-nodes.md"));
 
     [Fact]
     public void The_manuals_example_binds_and_the_manual_names_every_setting()
@@ -20,7 +21,7 @@ public sealed class ChainSettingsTests
         var settings = new[] { typeof(ChainSettings), typeof(NodeSettings), typeof(TokenSettings) }
             .SelectMany(type => type.GetProperties())
             .Where(property => property.CanWrite);
-        Assert.All(settings, setting => Assert.Contains($"`{setting.Name}`", Manual, StringComparison.Ordinal));
+        Assert.All(settings, setting => Assert.Contains($"`{setting.Name}`", Reference, StringComparison.Ordinal));
     }
 
     [Theory]

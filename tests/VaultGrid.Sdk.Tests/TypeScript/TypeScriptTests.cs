@@ -8,6 +8,8 @@ namespace VaultGrid.Sdk.Tests;
 /// <summary>The TypeScript package as a user has it, before a real grid. Each test runs a file of <c>consumer</c>.</summary>
 public sealed class TypeScriptTests(WalletGrid grid, InstalledPackage package) : IClassFixture<InstalledPackage>
 {
+    private static readonly string SolanaAndTron = Repository.PathOf("docs/more/solana-and-tron.md");
+
     [Fact]
     public async Task The_program_of_its_page_compiles_and_pays()
     {
@@ -44,7 +46,7 @@ public sealed class TypeScriptTests(WalletGrid grid, InstalledPackage package) :
             "permit transfer of USDC each 1000 USDC fee 0.01 SOL by local screened by signer-screen",
             "permit transfer of SOL total 3 SOL in 1d fee 0.01 SOL by local"
         );
-        await CompileAsync(Repository.PathOf("docs", "solana.md"), "solana-page.ts", "1/sol", $"1/{key}", "--skipLibCheck");
+        await CompileAsync(SolanaAndTron, "solana-page.ts", "1/sol", $"1/{key}", "--skipLibCheck");
         await NodeAsync("solana.test.js", $"KEY=1/{key}", $"SCREENER={Path.Combine(grid.Local.Ceremony.Directory, "signer-screen")}");
     }
 
@@ -66,7 +68,7 @@ public sealed class TypeScriptTests(WalletGrid grid, InstalledPackage package) :
             $"permit proxy to {Client} fee 40 TRX by local"
         );
         if (kind.IsShared())
-            await CompileAsync(Repository.PathOf("docs", "tron.md"), "tron-page.ts", "1/trx", $"1/{key}", "--skipLibCheck");
+            await CompileAsync(SolanaAndTron, "tron-page.ts", "1/trx", $"1/{key}", "--skipLibCheck");
         await NodeAsync("tron.test.js", $"KEY=1/{key}", $"ACCOUNT={path}");
     }
 
@@ -125,10 +127,11 @@ public sealed class TypeScriptTests(WalletGrid grid, InstalledPackage package) :
         Assert.Equal(typeof(IWallet).Assembly.GetName().Version!.ToString(3), (string?)manifest["version"]);
     }
 
-    // The first program of a page, with a name of this test's in the place of the page's.
+    // The first program of a page that has the name, with a name of this test's in its place.
     private async Task CompileAsync(string page, string file, string name, string own, params string[] more)
     {
-        var program = (await File.ReadAllTextAsync(page, Cancel)).Split("```ts\n")[1].Split("```")[0];
+        var programs = (await File.ReadAllTextAsync(page, Cancel)).Split("```ts\n").Skip(1).Select(rest => rest.Split("```")[0]);
+        var program = programs.First(text => text.Contains($"'{name}'", StringComparison.Ordinal));
         await File.WriteAllTextAsync(
             Path.Combine(package.Folder, file),
             program.Replace($"'{name}'", $"'{own}'", StringComparison.Ordinal),
