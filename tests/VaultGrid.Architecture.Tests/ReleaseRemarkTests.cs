@@ -10,6 +10,7 @@ public sealed partial class ReleaseRemarkTests
     [
         "docs/operate/upgrade.md",
         "CHANGELOG.md",
+        "SECURITY.md",
         "CONTRIBUTING.md",
         "docs/reference/commands.md",
     ];

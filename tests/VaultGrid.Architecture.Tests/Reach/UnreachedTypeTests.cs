@@ -35,7 +35,7 @@ public sealed class UnreachedTypeTests
         // A name that a reached type has too means that type.
         var names = Types.GroupBy(type => type.Name).Where(same => !same.Any(type => type.IsReached)).Select(same => same.Key).ToList();
         var citations =
-            from page in TrackedFiles.Matching("*SPEC.md", "SECURITY.md", "docs/security/auditors.md", "docs/security/threat-model.md")
+            from page in TrackedFiles.Matching("*SPEC.md", "SECURITY.md", "docs/start/security.md", "docs/security/*.md")
             from name in Regex.Split(File.ReadAllText(Repository.PathOf(page)), @"\W+").Intersect(names)
             select $"{page} → {name}";
         AssertNone(citations, "Cite the code that runs");
