@@ -11,7 +11,7 @@ public sealed partial class ReleaseRemarkTests
         "docs/operate/upgrade.md",
         "CHANGELOG.md",
         "SECURITY.md",
-        "CONTRIBUTING.md",
+        "tests/README.md",
         "docs/reference/commands.md",
     ];
 

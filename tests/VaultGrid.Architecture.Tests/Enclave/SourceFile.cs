@@ -11,7 +11,7 @@ internal sealed partial record SourceFile(string Project, string Name, string Co
     /// <summary>The folder directly below the project; empty for a file beside the project's file.</summary>
     public string Folder => Name.Split('/') is [var folder, _, ..] ? folder : "";
 
-    /// <summary>True for code that nothing runs (CONTRIBUTING.md, "Code that nothing runs").</summary>
+    /// <summary>True for code that nothing runs (src/README.md, "Code that nothing runs").</summary>
     public bool IsObsolete => Folder is "Obsolete";
 
     public static IEnumerable<SourceFile> Of(string project)

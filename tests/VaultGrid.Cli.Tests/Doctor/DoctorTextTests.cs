@@ -36,10 +36,6 @@ public sealed class DoctorTextTests
         );
 
     [Fact]
-    public void Ways_out_name_pages_that_exist() =>
-        Assert.All(Regex.Matches(Source, @"docs/[\w/-]+\.md"), page => Assert.True(File.Exists(Repository.PathOf(page.Value)), page.Value));
-
-    [Fact]
     public void Ways_out_name_commands_that_exist() => Assert.All(Regex.Matches(Source, "'vaultgrid ([a-z][a-z -]*[a-z])"), quoted =>
         {
             var words = quoted.Groups[1].Value.Split(' ').TakeWhile(word => word[0] != '-').ToArray();

@@ -1,6 +1,6 @@
 namespace VaultGrid.Cli.Tests.Pages;
 
-/// <summary>A code block of a page, with the words after its fence (CONTRIBUTING.md, "Pages").</summary>
+/// <summary>A code block of a page, with the words after its fence (tests/README.md, "Pages").</summary>
 internal sealed record Block(string Place, string Language, IReadOnlyDictionary<string, string> Words, string Text)
 {
     /// <summary>What the page says that it prints.</summary>

@@ -2,19 +2,26 @@ using System.Text.RegularExpressions;
 
 namespace VaultGrid.Cli.Tests.Pages;
 
-/// <summary>A page of the manual: what it needs, and its code blocks.</summary>
+/// <summary>A page, named by its path from <c>docs</c>: what it needs, and its code blocks.</summary>
 internal sealed partial record Page(string Name, string Text)
 {
     private static readonly string[] KnownWords = ["fails", "retry", "background", "skip", "prelude", "output", "file"];
 
+    /// <summary>The pages below <c>docs</c>.</summary>
+    public static IReadOnlyList<Page> Manual { get; } = [.. Below(Repository.PathOf("docs"))];
+
+    /// <summary>Every page whose commands run and whose diagrams are drawn. Pages that continue the same page run in this order.</summary>
     public static IReadOnlyList<Page> All { get; } =
     [
-        .. Directory
-            .GetFiles(Repository.PathOf("docs"), "*.md", SearchOption.AllDirectories)
-            .Order()
-            .Prepend(Repository.PathOf("README.md"))
-            .Select(path => new Page(Path.GetRelativePath(Repository.PathOf("docs"), path), File.ReadAllText(path))),
+        Load(Repository.PathOf("README.md")),
+        Load(Repository.PathOf("src", "README.md")),
+        .. Manual,
+        .. Below(Repository.PathOf("samples")),
+        .. Below(Shell.Source("Trials")),
     ];
+
+    /// <summary>The blocks that define <c>approve</c> and <c>enact</c> on a development grid.</summary>
+    public static IEnumerable<Block> Prelude => Named("start/first-payment.md").Blocks().Where(block => block.Has("prelude"));
 
     /// <summary>The text outside of code blocks.</summary>
     public string Prose => Fenced().Replace(Text, "");
@@ -41,6 +48,7 @@ internal sealed partial record Page(string Name, string Text)
     {
         List<Block> done = Needs("shares") is [var name] ? [.. shell.Single(page => page.Name == name).Steps(shell)] : [];
         return Blocks()
+            .SelectMany(block => block.Language == "up" ? GridUp(block) : [block])
             .Where(block => block.Runs || block.Has("file"))
             .SkipWhile((block, place) => place < done.Count && done[place].Text == block.Text && done[place].Output == block.Output);
     }
@@ -71,6 +79,26 @@ internal sealed partial record Page(string Name, string Text)
             : blocks;
     }
 
+    private static IEnumerable<Page> Below(string folder) =>
+        Directory
+            .GetFiles(folder, "*.md", SearchOption.AllDirectories)
+            .Where(path => !path.Contains("/node_modules/", StringComparison.Ordinal))
+            .Order()
+            .Select(Load);
+
+    private static Page Load(string path) => new(Path.GetRelativePath(Repository.PathOf("docs"), path), File.ReadAllText(path));
+
+    // What docs/start/first-payment.md has a reader do, with the options in the comment "up: …".
+    private static IEnumerable<Block> GridUp(Block comment) =>
+        [
+            new(comment.Place, "sh", new Dictionary<string, string> { ["background"] = "" }, $"vaultgrid grid up {comment.Text}\n")
+            {
+                Output = "Ctrl-C stops it",
+            },
+            new(comment.Place, "sh", comment.Words, "eval \"$(grep -E '^  (export|cd) ' \"$OUTPUT\")\"\n"),
+            .. Prelude,
+        ];
+
     private Block Read(Match block) =>
         new(
             $"{Name}:{Text.AsSpan(0, block.Index).Count('\n') + 1}",
@@ -80,7 +108,7 @@ internal sealed partial record Page(string Name, string Text)
         );
 
     [GeneratedRegex(
-        @"^(?<indent> *)```(?<language>\w*)(?<words>[^\n]*)\n(?<text>.*?)^\k<indent>```$|^<!-- run\s(?<text>.*?)-->$",
+        @"^(?<indent> *)```(?<language>\w*)(?<words>[^\n]*)\n(?<text>.*?)^\k<indent>```$|^<!-- (?:run|(?<language>up):)\s(?<text>.*?)-->$",
         RegexOptions.Multiline | RegexOptions.Singleline
     )]
     private static partial Regex Fenced();

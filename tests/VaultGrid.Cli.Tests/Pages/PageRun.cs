@@ -99,7 +99,7 @@ internal sealed class PageRun(Page first, Action<string>? transcript = null)
 
         await using var grid = pages[0].Needs("grid") is { } needs ? await BringUpAsync(needs, SmallGrid.NeedsSharedKey(pages[0])) : null;
         if (grid is not null)
-            blocks.InsertRange(0, Page.Named("start/first-payment.md").Blocks().Where(block => block.Has("prelude")));
+            blocks.InsertRange(0, Page.Prelude);
 
         await using var sites = pages[0].Needs("sites") is [var count] ? await BringUpSitesAsync(count) : null;
         var home = grid?.Ceremony.Directory ?? sites?.Directory ?? folder.CreateSubdirectory("home").FullName;

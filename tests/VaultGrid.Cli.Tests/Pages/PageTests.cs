@@ -1,8 +1,8 @@
 namespace VaultGrid.Cli.Tests.Pages;
 
 /// <summary>
-/// The manual's commands work as they are written, and print what it shows. <c>VAULTGRID_PAGE=rights,audit</c> runs some pages, with a
-/// transcript.
+/// The manual's commands work as they are written, and print what it shows. <c>VAULTGRID_PAGE=rights,rules</c> runs some pages, with a
+/// transcript. A sample's README goes by the name of its folder.
 /// </summary>
 public sealed class PageTests(ITestOutputHelper output)
 {
@@ -34,5 +34,8 @@ public sealed class PageTests(ITestOutputHelper output)
     }
 
     private static bool IsChosen(Page page) =>
-        Chosen is null || page.WithSequels().Any(each => Chosen.Contains(Path.GetFileNameWithoutExtension(each.Name)));
+        Chosen is null || page.WithSequels().Any(each => Chosen.Contains(ShortName(each)));
+
+    private static string ShortName(Page page) =>
+        page.Name.Split('/') is [.., not ".." and var folder, "README.md"] ? folder : Path.GetFileNameWithoutExtension(page.Name);
 }

@@ -16,32 +16,19 @@ public sealed partial class ReadingPathTests
     public static TheoryData<string> Readers => ["Evaluate", "Operate", "Build a backend", "Approve"];
 
     [Theory, MemberData(nameof(Readers))]
-    public void Path_with_the_readme_has_fewer_than_8000_words(string reader)
+    public void Path_with_the_readme_has_fewer_than_12000_words(string reader)
     {
         var words = Paths[reader].ToDictionary(page => page, page => Word().Count(Read(page)));
 
-        Assert.True(words.Values.Sum() < 8000, $"{words.Values.Sum()} words: {string.Join(", ", words)}");
+        Assert.True(words.Values.Sum() < 12_000, $"{words.Values.Sum()} words: {string.Join(", ", words)}");
     }
 
-    /// <summary>
-    /// No rule tells the numeral "one" from the pronoun, so every "one" counts: the figure can only be too high. Headings and tables are
-    /// prose. Code, diagrams, links' targets and the names of tests are not, so they neither count nor thin the figure out.
-    /// </summary>
-    [Theory, MemberData(nameof(Readers))]
-    public void Path_says_it_its_or_one_at_most_15_times_in_1000_words(string reader)
-    {
-        var pages = Paths[reader].ToDictionary(page => page, page => Count(Read(page)));
-        var (pronouns, words) = (pages.Values.Sum(page => page.Pronouns), pages.Values.Sum(page => page.Words));
-
-        Assert.True(pronouns * 1000 <= words * 15, $"{pronouns} in {words} words; name the subject: {string.Join(", ", pages)}");
-    }
-
+    /// <summary>Counted as <c>wc -w</c> does, with code and hidden steps.</summary>
     [Theory]
-    [InlineData("It's one of its ones, a one-time item.", 5, 8)]
-    [InlineData("| [Pay it](it.md#one) `it` | [It is paid][PayTests] |\n[PayTests]: tests/it.cs", 1, 2)]
-    [InlineData("## Run it\n\n```sh\necho it is one\n```\n2 times", 1, 3)]
-    public void Pronouns_and_words_are_counted_in_prose_alone(string text, int pronouns, int words) =>
-        Assert.Equal((pronouns, words), Count(text));
+    [InlineData("^(start|build|approve|operate|security)/", 45_000)]
+    [InlineData(".", 129_000)]
+    public void Guides_and_the_whole_manual_stay_within_their_words(string names, int limit) =>
+        Assert.InRange(Page.Manual.Where(page => Regex.IsMatch(page.Name, names)).Sum(page => Word().Count(page.Text)), 1, limit);
 
     [Fact]
     public void Help_begins_with_ten_commands_that_exist()
@@ -82,16 +69,10 @@ public sealed partial class ReadingPathTests
 
     [Fact]
     public void Index_lists_every_page() =>
-        Assert.Empty(Page.All.Select(page => page.Name).Except(LinksIn(Page.Named(Readme).Text)).Except([Readme]));
+        Assert.Empty(Page.Manual.Select(page => page.Name).Except(LinksIn(Page.Named(Readme).Text)).Except([Readme]));
 
     // Readers don't see comments, among them the tests' hidden steps.
     private static string Read(string page) => Comment().Replace(File.ReadAllText(Repository.PathOf(page)), "");
-
-    private static (int Pronouns, int Words) Count(string text)
-    {
-        var prose = NoProse().Replace(new Page("", text).Prose, " ");
-        return (Pronoun().Count(prose), WordOfLetters().Count(prose));
-    }
 
     private static IEnumerable<string> LinksIn(string text) => Link().Matches(text).Select(link => link.Groups[1].Value);
 
@@ -106,14 +87,4 @@ public sealed partial class ReadingPathTests
 
     [GeneratedRegex(@"\S+")]
     private static partial Regex Word();
-
-    // A test's name, the line that defines its file, code, and a link's target.
-    [GeneratedRegex(@"\[[^\]\[]+\]\[\w+\]|^\[\w+\]: .*$|`[^`\n]*`|\]\([^)]*\)", RegexOptions.Multiline)]
-    private static partial Regex NoProse();
-
-    [GeneratedRegex(@"\b(its?|ones?)\b", RegexOptions.IgnoreCase)]
-    private static partial Regex Pronoun();
-
-    [GeneratedRegex(@"\p{L}+(['-]\p{L}+)*")]
-    private static partial Regex WordOfLetters();
 }

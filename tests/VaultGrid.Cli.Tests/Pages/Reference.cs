@@ -2,6 +2,7 @@ using System.Text.RegularExpressions;
 using System.Xml.Linq;
 using VaultGrid.Cli.Help;
 using VaultGrid.Cli.Running;
+using Parameter = (string Usage, string Meaning);
 
 namespace VaultGrid.Cli.Tests.Pages;
 
@@ -23,9 +24,9 @@ internal static class Reference
             Notice,
             "# Refusal codes",
             "",
-            "Every refusal has a code that never changes. Programs should decide by the code, not by the message. Where **Retry** says yes, the same call may succeed later, and the SDK repeats it by itself.",
+            "Every refusal has a code that never changes. Programs should decide by the code, not by the message. Where **Retry** says yes, the same call may succeed later, and the SDK repeats the call by itself.",
             "",
-            "The command line has a few codes of its own: `usage` (a wrong option or file name), `cancelled`, `grid.failed` (a development grid didn't start) and `fault` (a bug; please report it).",
+            "The command line has a few more codes: `usage` (a wrong option or file name), `cancelled`, `grid.failed` (a development grid didn't start) and `fault` (a bug; please report it).",
             "",
             "| Code | Meaning | What to do | Retry |",
             "|---|---|---|---|",
@@ -44,41 +45,56 @@ internal static class Reference
             Notice,
             "# Command reference",
             "",
-            "All commands of `vaultgrid`. `--help` and the man pages show the same, with examples. [The command line](cli.md) explains connection settings, files and exit codes.",
+            "All commands of `vaultgrid`. `--help` and the man pages show the same, with examples. [The command line](cli.md) explains connection settings, files and exit codes. Arguments and options that several commands of a group share are explained once, at the head of that group.",
             "",
             .. audiences.Select(group =>
                 $"- {group.Key}: {string.Join(", ", group.Select(command => $"[{command.Name}](#{command.Name})"))}"
             ),
             "",
             "## Options of all commands",
-            .. Table(root),
-            .. audiences
-                .SelectMany(group => group)
-                .SelectMany(command => command.Walk().OfType<LeafCommand>().SelectMany(Section).Prepend($"\n## {command.Name}")),
+            .. List(root.Parameters()),
+            .. audiences.SelectMany(group => group).SelectMany(Group),
         ]);
     }
 
-    private static IEnumerable<string> Section(LeafCommand leaf) =>
-        ["", $"### `{leaf.Synopsis()}`", "", $"{Cell(leaf.Description)}.", .. Table(leaf)];
+    private static IEnumerable<string> Group(System.CommandLine.Command group)
+    {
+        var leaves = group.Walk().OfType<LeafCommand>().ToList();
 
-    private static IEnumerable<string> Table(System.CommandLine.Command command) =>
-        command.Parameters().Any()
-            ?
-            [
-                "",
-                "| Parameter | Meaning |",
-                "|---|---|",
-                .. command
-                    .Parameters()
-                    .Select(each => $"| `{each.Usage.Replace("|", "\\|", StringComparison.Ordinal)}` | {Cell(each.Meaning)} |"),
-            ]
-            : [];
+        // A name stands for its commonest meaning. A command that means something else by the name says so itself.
+        var shared = leaves
+            .SelectMany(leaf => leaf.Parameters())
+            .CountBy(parameter => parameter)
+            .Where(uses => uses.Value > 1)
+            .OrderByDescending(uses => uses.Value)
+            .Select(uses => uses.Key)
+            .DistinctBy(NameOf)
+            .OrderBy(NameOf, StringComparer.Ordinal)
+            .ToList();
+        return ["", $"## {group.Name}", .. List(shared), .. leaves.SelectMany(leaf => Section(leaf, group.Name, shared))];
+    }
+
+    private static IEnumerable<string> Section(LeafCommand leaf, string group, List<Parameter> shared)
+    {
+        var options = leaf.Parameters().Intersect(shared).Select(NameOf).Where(name => name.StartsWith('-')).ToList();
+        var takes = options.Count == 0 ? "" : $" [Shared options](#{group}): `{string.Join("`, `", options)}`.";
+        return ["", $"### `{leaf.Synopsis()}`", "", $"{Markdown(leaf.Description)}.{takes}", .. List(leaf.Parameters().Except(shared))];
+    }
+
+    private static string NameOf(Parameter parameter) => parameter.Usage.Split(' ')[0];
+
+    private static IEnumerable<string> List(IEnumerable<Parameter> parameters) =>
+        parameters.Select(each => $"- `{each.Usage}`: {Markdown(each.Meaning)}").ToList() is [_, ..] items ? ["", .. items] : [];
+
+    private static string Cell(string? text) => Markdown(text).Replace("|", @"\|", StringComparison.Ordinal);
 
     // What a terminal shows in quotes is code here, and a page is a link.
-    private static string Cell(string? text)
+    private static string Markdown(string? text)
     {
-        var escaped = Regex.Replace(text ?? "", "[|*<]", @"\$0");
-        return Regex.Replace(Regex.Replace(escaped, @"(?<![\w*])'([a-z][^']*)'(?!\w)", "`$1`"), @"docs/([\w-]+)\.md", "[$1]($1.md)");
+        var withCode = Regex.Replace(text ?? "", @"(?<![\w*])'([a-z][^']*)'(?!\w)|[*<]", found =>
+            found.Groups[1].Success ? $"`{found.Groups[1]}`" : $@"\{found}"
+        );
+        return Regex.Replace(withCode, @"docs/(\w+/([\w-]+)\.md(?:#[\w-]+)?)", "[$2](../$1)");
     }
 
     private static string Lines(IEnumerable<string> lines) => string.Join('\n', lines) + "\n";

@@ -29,6 +29,7 @@ internal sealed class Shell : IAsyncDisposable
             File.CreateSymbolicLink(Path.Combine(programs, program), LocalProgram.Find(program));
         start.Environment["PATH"] = $"{programs}:{start.Environment["PATH"]}:{Repository.PathOf("bin")}";
         start.Environment["REPOSITORY"] = Repository.Root;
+        start.Environment["STEPS"] = Source("Steps");
         start.Environment["TMPDIR"] = folder;
         start.Environment["VAULTGRID_CONTEXT"] = Path.Combine(folder, "context.json");
         foreach (var (name, value) in environment)

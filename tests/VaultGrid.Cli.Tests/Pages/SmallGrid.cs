@@ -31,7 +31,7 @@ internal static partial class SmallGrid
         return page with { Text = Account().Replace(text, "m/$1'/$2'/$3'") };
     }
 
-    [GeneratedRegex("(grid up .*)--custody shared")]
+    [GeneratedRegex("((?:grid up|<!-- up:) .*)--custody shared")]
     private static partial Regex GridUp();
 
     [GeneratedRegex(@"m/(44|84)/(60|0)/(\d|\*)")]

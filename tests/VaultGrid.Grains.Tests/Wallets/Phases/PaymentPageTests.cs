@@ -6,8 +6,8 @@ namespace VaultGrid.Grains.Tests.Wallets;
 /// <summary>Holds src/README.md, "A payment", against the code.</summary>
 public sealed class PaymentPageTests
 {
-    private static readonly string Docs = Repository.PathOf("docs");
-    private static readonly string[] Page = File.ReadAllLines(Path.Combine(Docs, "architecture.md"));
+    private static readonly string Source = Repository.PathOf("src");
+    private static readonly string[] Page = File.ReadAllLines(Path.Combine(Source, "README.md"));
 
     private static List<string[]> Phases => Table("| Phase | Group |");
 
@@ -35,7 +35,7 @@ public sealed class PaymentPageTests
         Assert.All(links, link =>
             Assert.Matches(
                 $@"(public|private) .* {link.Groups["member"]}\b",
-                File.ReadAllText(Path.Combine(Docs, link.Groups["file"].Value))
+                File.ReadAllText(Path.Combine(Source, link.Groups["file"].Value))
             )
         );
     }
