@@ -111,7 +111,7 @@ relay:
 # [{ name: south, clusters: [4], address: "https://south.example:8443", relays: ["vaultgrid://relay/south"], cidrs: [192.0.2.0/28] }]
 sites: []
 
-# The sample backend of docs/build/backend.md.
+# The sample backend of samples/VaultGrid.Exchange/README.md.
 exchange:
   enabled: false
   # Merged into its settings, such as { Exchange: { Accounts: … } }. Put no secret here.
@@ -121,7 +121,7 @@ exchange:
     requests: { cpu: 100m, memory: 128Mi }
     limits: { memory: 512Mi }
 
-# A platform for isolated nodes: docs/more/isolated-nodes.md.
+# A platform for isolated nodes: silo-config/services.md.
 platform:
   enabled: false
   # What users call it, and the host:port at which devices and nodes reach it. Both are on its card.
@@ -140,7 +140,7 @@ platform:
     requests: { cpu: 100m, memory: 128Mi }
     limits: { memory: 768Mi }
 
-# The key manager of a device registry: docs/more/isolated-nodes.md.
+# The key manager of a device registry: silo-config/services.md.
 dpk:
   enabled: false
   # The key that owns the registry.

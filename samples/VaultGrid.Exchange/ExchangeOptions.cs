@@ -3,7 +3,7 @@ using VaultGrid.Chain;
 
 namespace VaultGrid.Exchange;
 
-/// <summary>The section <c>Exchange</c> of the settings (docs/build/backend.md).</summary>
+/// <summary>The section <c>Exchange</c> of the settings (samples/VaultGrid.Exchange/README.md).</summary>
 internal sealed class ExchangeOptions
 {
     /// <summary>The ledger's SQLite file.</summary>

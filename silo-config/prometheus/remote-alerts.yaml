@@ -1,4 +1,4 @@
-# Alert rules for platforms and isolated nodes. Load alerts.yaml too, for VaultGridDown. docs/operate/monitoring.md says what to do.
+# Alert rules for platforms and isolated nodes. Load alerts.yaml too, for VaultGridDown. docs/reference/metrics.md says what to do.
 groups:
   - name: vaultgrid-remote
     rules:

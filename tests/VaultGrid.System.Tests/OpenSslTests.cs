@@ -113,7 +113,7 @@ public sealed class OpenSslTests(DemoRun demo) : IDisposable
         await File.WriteAllBytesAsync(signatureFile, Convert.FromHexString(approval.GetProperty("signature").GetString()!.AsSpan(2)));
         var certificate = await WriteAsync("admin.pem", approval.GetProperty("certificate").GetString()!);
 
-        // The very lines of docs/approve/approving.md, with verification in place of signing.
+        // The very lines of docs/reference/cli.md, with verification in place of signing.
         const string Script = """
             set -euo pipefail
             openssl x509 -in "$1" -noout -pubkey > "$1.pub"

@@ -6,7 +6,7 @@ using System.Text.Json.Nodes;
 namespace VaultGrid.LoadTest;
 
 /// <summary>
-/// Customers of the sample exchange (docs/build/backend.md). Each gets an address, deposits 0.01 ETH from anvil's second account, waits for
+/// Customers of the sample exchange (VaultGrid.Exchange). Each gets an address, deposits 0.01 ETH from anvil's second account, waits for
 /// the credit, withdraws it, and waits until that is paid. So a call's latency includes twice the chain's finality.
 /// </summary>
 internal sealed class ExchangeCalls(Uri exchange, string token, string account, Uri anvil) : ICalls

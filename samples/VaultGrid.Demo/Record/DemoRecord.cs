@@ -7,7 +7,7 @@ namespace VaultGrid.Demo;
 
 /// <summary>
 /// What the demonstration leaves: <c>artifacts/demo.json</c>, with everything needed to verify its signatures elsewhere
-/// (docs/start/first-payment.md).
+/// (docs/reference/formats.md).
 /// </summary>
 internal sealed class DemoRecord
 {

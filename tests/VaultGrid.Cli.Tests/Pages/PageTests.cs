@@ -33,8 +33,7 @@ public sealed class PageTests(ITestOutputHelper output)
             Assert.Fail(fault);
     }
 
-    private static bool IsChosen(Page page) =>
-        Chosen is null || page.WithSequels().Any(each => Chosen.Contains(ShortName(each)));
+    private static bool IsChosen(Page page) => Chosen is null || page.WithSequels().Any(each => Chosen.Contains(ShortName(each)));
 
     private static string ShortName(Page page) =>
         page.Name.Split('/') is [.., not ".." and var folder, "README.md"] ? folder : Path.GetFileNameWithoutExtension(page.Name);

@@ -69,7 +69,9 @@ public sealed class ReferenceTests
         var options = OptionsIn((await Command.RunAsync(LocalProgram.Find(program), arguments.Split(' '))).Output).ToList();
 
         Assert.NotEmpty(options);
-        Assert.Empty(options.Except(Page.Manual.Where(page => page.Name != "reference/commands.md").SelectMany(page => OptionsIn(page.Text))));
+        Assert.Empty(
+            options.Except(Page.Manual.Where(page => page.Name != "reference/commands.md").SelectMany(page => OptionsIn(page.Text)))
+        );
     }
 
     private static IEnumerable<string> OptionsIn(string text) => Regex.Matches(text, "--[a-z][a-z0-9-]*").Select(option => option.Value);

@@ -2,7 +2,7 @@ using VaultGrid.Client.Device;
 
 namespace VaultGrid.Client.Tests;
 
-/// <summary>What a PC and a device take from each other. docs/more/isolated-nodes.md goes the whole way, to a node.</summary>
+/// <summary>What a PC and a device take from each other. Trials/device-at-a-pc.md goes the whole way, to a node.</summary>
 public sealed class PluggedDeviceTests
 {
     private const string Generator = "0279be667ef9dcbbac55a06295ce870b07029bfcdb2dce28d959f2815b16f81798";

@@ -3,7 +3,7 @@ using VaultGrid.Model.Rules;
 namespace VaultGrid.Operations.Tests.Exchange;
 
 /// <summary>
-/// Three silos on PostgreSQL, a shared key, anvil, litecoind, a screener and the sample backend, set up as in docs/build/backend.md.
+/// Three silos on PostgreSQL, a shared key, anvil, litecoind, a screener and the sample backend, set up as in its README.md.
 /// </summary>
 internal sealed class ExchangeSite : IAsyncDisposable
 {

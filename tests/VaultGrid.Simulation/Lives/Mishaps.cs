@@ -80,7 +80,7 @@ internal sealed class Mishaps(Estate estate)
         enclave.Kill();
     }
 
-    // Nothing notices a node that goes back together with its witnesses, as SECURITY.md says. So it happens once, beside the same peers.
+    // Nothing notices a node that goes back together with its witnesses (threat-model.md). So it happens once, beside the same peers.
     public void PutDiskBack(Dice dice)
     {
         var enclave = dice.Of(estate.Enclaves);

@@ -41,7 +41,7 @@ internal sealed class Business
         return [_desk.Chain.MineAsync(Judge.Check), CreditAsync(), _desk.IsScreened ? ScreenAsync(key) : Task.CompletedTask];
     }
 
-    /// <summary>docs/operate/recovery.md, "What the operator does". Lacks are accepted only when a second repair names the same.</summary>
+    /// <summary>docs/operate/recovery.md, "Restore the database". Lacks are accepted only when a second repair names the same.</summary>
     public async Task RepairAsync(bool mayAcceptLacks)
     {
         foreach (var account in _desk.Accounts)

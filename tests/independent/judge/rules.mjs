@@ -1,4 +1,4 @@
-// Draws rules, and holds what really happened against them. It follows docs/build/rules.md, and shares nothing with the enclave.
+// Draws rules, and holds what really happened against them. It follows docs/reference/rule-files.md, and shares nothing with the enclave.
 // A change is { kind, asset, amount, to, way }: its asset is a symbol, and its way the { contract, selector } of each call that led to it.
 // It may have its `own` call's { selector, words }, be a Safe's refund (`isRefund`), or be coins that a call brings (`comesWithCall`).
 import { formatUnits } from "ethers";

@@ -1,4 +1,4 @@
-{{- /* The sample backend of docs/build/backend.md. It is a client of the grid, in a namespace of its own. */}}
+{{- /* The sample backend of samples/VaultGrid.Exchange/README.md. It is a client of the grid, in a namespace of its own. */}}
 {{- define "vaultgrid.exchangeDefaults" -}}
 Urls: https://*:8443
 Kestrel:

@@ -9,7 +9,7 @@ public enum RefusalCode
     /// <summary>The input exceeds a size limit.</summary>
     InputTooLarge,
 
-    /// <summary>The input is well formed, but this key or this version doesn't support it.</summary>
+    /// <summary>The input is well formed, but this key or this version doesn't support such input.</summary>
     InputUnsupported,
 
     /// <summary>A message at an enclave's socket is damaged or incomplete.</summary>
@@ -21,7 +21,7 @@ public enum RefusalCode
     /// <summary>Silo and enclave speak different versions of the socket protocol.</summary>
     FrameVersion,
 
-    /// <summary>The request isn't valid canonical JSON, or its document isn't the one that it names.</summary>
+    /// <summary>The request isn't valid canonical JSON, or the document isn't the document that the request names.</summary>
     RequestMalformed,
 
     /// <summary>The request has expired.</summary>
@@ -81,13 +81,13 @@ public enum RefusalCode
     /// <summary>No revocation list is known for one of the CAs.</summary>
     RevocationsMissing,
 
-    /// <summary>A revocation list has expired. No key signs until a newer one is published.</summary>
+    /// <summary>A revocation list has expired. No key signs until a newer list is published.</summary>
     RevocationsOverdue,
 
-    /// <summary>The lists are older than the known ones, reuse a number, or drop a revocation.</summary>
+    /// <summary>The lists are older than the known lists, reuse a number, or drop a revocation.</summary>
     RevocationsStale,
 
-    /// <summary>A revocation list can't be read, or no known CA signed it.</summary>
+    /// <summary>A revocation list can't be read, or no known CA signed the list.</summary>
     RevocationsMalformed,
 
     /// <summary>A policy or one of its rules is invalid.</summary>
@@ -111,7 +111,7 @@ public enum RefusalCode
     /// <summary>The state has changed, or contradicts what was asked.</summary>
     StateConflict,
 
-    /// <summary>The node doesn't do this in its current phase.</summary>
+    /// <summary>The node doesn't do this in the current phase.</summary>
     PhaseRefused,
 
     /// <summary>An enclave's store or a CA directory is damaged.</summary>
@@ -123,10 +123,10 @@ public enum RefusalCode
     /// <summary>A key file or store doesn't open with this passphrase, key file, token or TPM.</summary>
     StoreSealed,
 
-    /// <summary>The store has a newer format than the program, or doesn't match its version guard.</summary>
+    /// <summary>The store has a newer format than the program, or doesn't match the version guard.</summary>
     StoreVersion,
 
-    /// <summary>There is no such key here, or it was deleted.</summary>
+    /// <summary>There is no such key here, or the key was deleted.</summary>
     KeyUnknown,
 
     /// <summary>The name is taken, possibly by a deleted key.</summary>
@@ -141,7 +141,7 @@ public enum RefusalCode
     /// <summary>The request or certificate belongs to another node.</summary>
     NodeForeign,
 
-    /// <summary>The enclave uses another adapter than the one required.</summary>
+    /// <summary>The enclave uses another adapter than the adapter required.</summary>
     NodeAdapter,
 
     /// <summary>The cluster's membership record doesn't name this node.</summary>
@@ -159,7 +159,7 @@ public enum RefusalCode
     /// <summary>The node's enclave doesn't answer.</summary>
     EnclaveDetached,
 
-    /// <summary>The enclave failed internally, or its answer didn't verify.</summary>
+    /// <summary>The enclave failed internally, or the answer didn't verify.</summary>
     EnclaveFault,
 
     /// <summary>The enclave is at one of its limits, or has just started.</summary>
@@ -180,7 +180,7 @@ public enum RefusalCode
     /// <summary>The grid has too much work. Nothing was done.</summary>
     GridOverloaded,
 
-    /// <summary>The grid, its database or too many nodes can't be reached. The call may have taken effect; repeating it is safe.</summary>
+    /// <summary>The grid, the database or too many nodes can't be reached. The call may have taken effect, and is safe to repeat.</summary>
     GridUnavailable,
 
     /// <summary>The route, file or record doesn't exist.</summary>
@@ -195,7 +195,7 @@ public enum RefusalCode
     /// <summary>The HTTP request didn't arrive in time.</summary>
     InputTimeout,
 
-    /// <summary>The file isn't one that VaultGrid encrypted.</summary>
+    /// <summary>The file isn't a file that VaultGrid encrypted.</summary>
     FileMalformed,
 
     /// <summary>The encrypted file was changed, or belongs to another Domain.</summary>
@@ -222,16 +222,16 @@ public enum RefusalCode
     /// <summary>The document belongs to another lineage of Trusts, or doesn't follow its predecessor.</summary>
     TrustChain,
 
-    /// <summary>Two successors of one Trust were sealed, which ends the lineage.</summary>
+    /// <summary>Two successors of the same Trust were sealed, which ends the lineage.</summary>
     TrustForked,
 
-    /// <summary>A newer Trust has replaced this one, or no longer names this node.</summary>
+    /// <summary>A newer Trust has replaced this Trust, or no longer names this node.</summary>
     TrustSuperseded,
 
     /// <summary>A Bootstrap Trust can't be used this way, or lacks the administrators' approval.</summary>
     TrustBootstrap,
 
-    /// <summary>The node has wiped its wrap key for this lineage.</summary>
+    /// <summary>The node has wiped the wrap key for this lineage.</summary>
     TrustRetired,
 
     /// <summary>The grid or the enclave doesn't have this Trust.</summary>
@@ -288,7 +288,7 @@ public enum RefusalCode
     /// <summary>Entries are missing at the end of an audit log.</summary>
     AuditTruncated,
 
-    /// <summary>The audit log has no such entry, or no longer has it.</summary>
+    /// <summary>The audit log has no such entry, or no longer has the entry.</summary>
     AuditUnknown,
 
     /// <summary>The node's attestation is invalid, or shows another adapter or program than required.</summary>
@@ -297,19 +297,19 @@ public enum RefusalCode
     /// <summary>The call is waiting to be carried across an air gap.</summary>
     ChannelWaiting,
 
-    /// <summary>The change is stored, and takes effect once other nodes have recorded it.</summary>
+    /// <summary>The change is stored, and takes effect once other nodes have recorded the change.</summary>
     WitnessPending,
 
-    /// <summary>A node's copy or share of a key failed its check.</summary>
+    /// <summary>A node's copy or share of a key failed a check.</summary>
     KeyBroken,
 
-    /// <summary>The cluster holds as many keys as its customer may have.</summary>
+    /// <summary>The cluster holds as many keys as the customer may have.</summary>
     KeyLimit,
 
     /// <summary>The key's rules don't permit this signature.</summary>
     PolicyRules,
 
-    /// <summary>The request is approved, but a rule delays it.</summary>
+    /// <summary>The request is approved, but a rule delays the signature.</summary>
     PolicyWaiting,
 
     /// <summary>Too few blockchain nodes answered, or a transaction isn't as far yet as was waited for.</summary>
@@ -324,7 +324,7 @@ public enum RefusalCode
     /// <summary>Blockchain nodes answered with an error of their own.</summary>
     ChainRefused,
 
-    /// <summary>The call fails when it is simulated; the message has the contract's reason.</summary>
+    /// <summary>The call fails when the transaction is simulated; the message has the contract's reason.</summary>
     ChainReverted,
 
     /// <summary>A header, a state proof or a coin from a blockchain node doesn't verify.</summary>
@@ -348,10 +348,10 @@ public enum RefusalCode
     /// <summary>The identity is listed already.</summary>
     DpkTaken,
 
-    /// <summary>A token, registration or ticket is not signed by whoever has to sign it.</summary>
+    /// <summary>A token, registration or ticket is not signed by whoever has to sign.</summary>
     DpkForged,
 
-    /// <summary>A key is not the one that the registry lists for the identity.</summary>
+    /// <summary>A key is not the key that the registry lists for the identity.</summary>
     DpkReplaced,
 
     /// <summary>A token or ticket was used before, or is another device's.</summary>
@@ -378,7 +378,7 @@ public enum RefusalCode
     /// <summary>The name or id belongs to another account or payment, or the payment's state doesn't allow this.</summary>
     WalletConflict,
 
-    /// <summary>The payee is no address, or the address book lacks it.</summary>
+    /// <summary>The payee is no address, or the address book lacks that name.</summary>
     WalletPayee,
 
     /// <summary>What was signed, or was to be signed, is not the payment's transaction.</summary>
@@ -399,16 +399,16 @@ public enum RefusalCode
     /// <summary>The webhook's name is taken, there are too many webhooks, or the webhook was changed meanwhile.</summary>
     WebhookConflict,
 
-    /// <summary>A delivery is not signed with the webhook's secret, or its timestamp is not recent.</summary>
+    /// <summary>A delivery is not signed with the webhook's secret, or the timestamp is not recent.</summary>
     WebhookSignature,
 
     /// <summary>Administrators have rejected the request. No approval makes up for that.</summary>
     RequestRejected,
 
-    /// <summary>The rules permit it once a screener has cleared it.</summary>
+    /// <summary>The rules permit the request only with a screener's clearance.</summary>
     ScreeningWaits,
 
-    /// <summary>A screener has refused it.</summary>
+    /// <summary>A screener has refused the request.</summary>
     ScreeningRefused,
 
     /// <summary>An administrator has frozen the key, or this client's permits. The key's quorum lifts that.</summary>

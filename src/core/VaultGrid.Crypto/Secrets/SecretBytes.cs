@@ -8,7 +8,7 @@ namespace VaultGrid.Crypto;
 /// compare or serialise it: the bytes leave only into a caller's buffer of exactly their length.
 /// </summary>
 /// <remarks>
-/// Not protected: whoever reads this process's memory while it runs (SECURITY.md). Dispose is not to race with a use;
+/// Not protected: whoever reads this process's memory while it runs (threat-model.md). Dispose is not to race with a use;
 /// a forgotten secret is wiped by its finalizer.
 /// </remarks>
 [DebuggerDisplay("SecretBytes(redacted)")]

@@ -11,7 +11,7 @@ internal static class StackResidue
 
     /// <summary>
     /// Overwrites the stack below the caller. Copies in registers, and frames that the runtime moved elsewhere, are out of reach
-    /// (SECURITY.md).
+    /// (threat-model.md).
     /// </summary>
     /// <param name="depth">Bytes that the computation's frames can have taken.</param>
     [MethodImpl(MethodImplOptions.NoInlining)]

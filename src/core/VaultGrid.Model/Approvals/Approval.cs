@@ -5,7 +5,7 @@ namespace VaultGrid.Model;
 /// <summary>An administrator's word for a request: their certificate and their signature over <see cref="ApprovalStatement"/>.</summary>
 /// <param name="Certificate">The administrator's certificate, DER.</param>
 /// <param name="Signature">
-/// ECDSA P-256/SHA-256 (DER) or RSA-PSS/SHA-256 with a salt of 32 bytes; for a passkey its WebAuthn assertion (docs/reference/console.md).
+/// ECDSA P-256/SHA-256 (DER) or RSA-PSS/SHA-256 with a salt of 32 bytes; for a passkey its WebAuthn assertion (docs/reference/formats.md).
 /// </param>
 public sealed record Approval(ReadOnlyMemory<byte> Certificate, ReadOnlyMemory<byte> Signature)
 {

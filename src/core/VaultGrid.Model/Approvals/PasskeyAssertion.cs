@@ -9,7 +9,7 @@ namespace VaultGrid.Model;
 
 /// <summary>
 /// What stands in <see cref="Approval.Signature"/> for a passkey: a tag, then authenticator data, client data and signature.
-/// Verified as in WebAuthn level 3, §7.2; docs/reference/console.md lists the steps.
+/// Verified as in WebAuthn level 3, §7.2; docs/reference/formats.md lists the steps.
 /// </summary>
 /// <remarks>The signature counter is ignored: an approval is shown to many enclaves, in any order, and most passkeys keep none.</remarks>
 internal static class PasskeyAssertion

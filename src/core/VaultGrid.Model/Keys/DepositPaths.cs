@@ -5,8 +5,8 @@ namespace VaultGrid.Model;
 
 /// <summary>
 /// The paths of an account's deposit addresses. An index follows from the customer's reference, so a client can tell whose address it is
-/// shown, and a database that has forgotten an address doesn't give it to the next customer (docs/build/deposits.md, "Whose address it
-/// is").
+/// shown, and a database that has forgotten an address doesn't give it to the next customer (docs/reference/wallet.md, "Deposit
+/// addresses").
 /// </summary>
 public static partial class DepositPaths
 {

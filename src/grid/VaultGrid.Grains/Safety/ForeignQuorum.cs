@@ -7,7 +7,7 @@ namespace VaultGrid.Grains.Safety;
 internal static class ForeignQuorum
 {
     private const string Remedy =
-        "have the same keys certified with 'vaultgrid ca issue', then run 'ca routine' and 'grid routine' (docs/operate/emergencies.md)";
+        "have the same keys certified with 'vaultgrid ca issue', then run 'ca routine' and 'grid routine' (docs/operate/recovery.md)";
 
     /// <summary>The verdict on a key, corrected if the grid knows certificates of too few of this policy's administrators.</summary>
     public static async Task<KeySafety> JudgeAsync(

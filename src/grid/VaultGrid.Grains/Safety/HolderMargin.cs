@@ -7,7 +7,7 @@ namespace VaultGrid.Grains.Safety;
 /// <param name="Growth">How the key gets more holders than it was made with.</param>
 internal sealed record HolderMargin(IReadOnlyList<Holder> Holders, int? Spare, string Needs, string Growth)
 {
-    private const string AddMembers = "add members to the cluster (docs/security/tees.md)";
+    private const string AddMembers = "add members to the cluster (vaultgrid request new change-membership)";
     private const string Restore =
         "restore the key from its backup with 'vaultgrid node replace' or 'grid rebuild' (docs/operate/recovery.md)";
 

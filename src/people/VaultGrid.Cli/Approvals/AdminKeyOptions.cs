@@ -8,7 +8,7 @@ internal sealed class AdminKeyOptions : OptionGroup
 {
     public Option<string?> Certificate { get; } = Inputs.Optional("--admin-cert FILE", "Your administrator's certificate");
 
-    public Option<string?> Key { get; } = Inputs.Optional("--admin-key FILE", "Its private key: a file or a PKCS#11 URI");
+    public Option<string?> Key { get; } = Inputs.Optional("--admin-key FILE", "That certificate's private key: a file or a PKCS#11 URI");
 
     public Option<string?> Passphrase { get; } =
         Inputs.Optional("--admin-passphrase-file FILE", "File with that key's passphrase (else asked for)");

@@ -26,7 +26,7 @@ internal sealed class ApproveCommand()
 {
     private readonly Option<string[]> _hashes = Inputs.Repeated(
         "--hash HASH",
-        "Approve only a request with this hash; --yes needs it for an id; may be given again"
+        "Approve only a request with this hash; --yes needs this option for an id; may be given again"
     );
 
     // A script whose variable for the file is empty must not take a listing for an approval.

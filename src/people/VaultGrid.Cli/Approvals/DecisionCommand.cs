@@ -14,7 +14,7 @@ internal abstract class DecisionCommand(string name, string noun, string descrip
 {
     private readonly Argument<string[]> _requests = Inputs.Argument<string[]>(
         "FILE",
-        "Requests: files, or ids of filed ones",
+        "Requests: files, or ids of filed requests",
         ArgumentArity.ZeroOrMore
     );
     private readonly Option<string?> _document = new RequestFileInput().Document;

@@ -18,7 +18,7 @@ internal sealed class SignCommand()
     );
     private readonly Option<string?> _replace = Inputs.Optional(
         "--replace FILE",
-        "Sign this transaction or PSBT in place of the approved one: the same payment for a higher fee, or a cancellation, up to the request's fee ceiling"
+        "Sign this transaction or PSBT in place of the approved original: the same payment for a higher fee, or a cancellation, up to the request's fee ceiling"
     );
 
     private readonly Option<string?> _out = Inputs.Optional("--out FILE", "Where a signed PSBT goes");

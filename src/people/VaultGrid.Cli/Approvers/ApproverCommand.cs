@@ -14,7 +14,7 @@ internal sealed class ApproverCommand : LeafCommand
     private readonly Option<bool> _reviewer = Inputs.Flag("--reviewer", "Decide screening cases, with your client certificate");
     private readonly Option<ushort?> _port = Inputs.Optional<ushort?>(
         "--port N",
-        $"Its port; 0 takes a free one [default: {DefaultPort} on 127.0.0.1, or that of --origin]"
+        $"The console's port; 0 takes a free port [default: {DefaultPort} on 127.0.0.1, or that of --origin]"
     );
     private readonly Option<bool> _noBrowser = Inputs.Flag("--no-browser", "Only print the address [default: in a pipe]");
     private readonly Option<ushort?> _hours = Inputs.Optional<ushort?>(

@@ -6,7 +6,7 @@ namespace VaultGrid.Cli.Audit;
 internal sealed class AuditExportCommand()
     : LeafCommand(
         "export",
-        "Write a cluster's merged audit log as JSON lines, with the ends that its enclaves sign",
+        "Write a cluster's merged audit log as JSON lines, with the ends that the enclaves sign",
         "vaultgrid audit export 1 --out audit-1.jsonl"
     )
 {

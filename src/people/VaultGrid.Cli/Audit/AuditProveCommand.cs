@@ -17,7 +17,7 @@ internal sealed class AuditProveCommand()
     private readonly Option<ulong?> _position = Inputs.Optional<ulong?>("--position N", "Prove that this entry is in the log");
     private readonly Option<ulong?> _first = Inputs.Optional<ulong?>(
         "--first SIZE",
-        "Prove that the log with so many entries is its beginning"
+        "Prove that the log with so many entries is the beginning"
     );
     private readonly Option<Hash256?> _root = Inputs.Hash("--first-root", "With --first: the root that you know");
     private readonly Option<ulong?> _size = Inputs.Optional<ulong?>("--size SIZE", "Against the log with so many entries (else all of it)");

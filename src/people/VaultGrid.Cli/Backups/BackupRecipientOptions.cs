@@ -11,7 +11,8 @@ internal sealed class BackupRecipientOptions : OptionGroup
 
     public Option<string> Request { get; } = Inputs.Required("--request FILE", "The request of 'vaultgrid request new backup-key'");
 
-    public Option<string[]> Approvals { get; } = Inputs.Required<string[]>("--approval FILE", "An approval of it; given once for each");
+    public Option<string[]> Approvals { get; } =
+        Inputs.Required<string[]>("--approval FILE", "An approval of the request; given once for each");
 
     public Option<string[]> Admins { get; } = PolicyAdministrators.Option();
 

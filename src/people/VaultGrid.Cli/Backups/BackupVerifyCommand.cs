@@ -17,13 +17,13 @@ internal sealed class BackupVerifyCommand : KeyVerb
     private readonly Option<NodeId> _node = Inputs.Node("The node for which the pieces were opened, such as 1/1");
     private readonly Option<string[]> _pieces = Inputs.Required<string[]>(
         "--piece FILE",
-        "A piece from 'vaultgrid key open'; at least a quorum, and each one given is tested"
+        "A piece from 'vaultgrid key open'; at least a quorum, and each piece given is tested"
     );
 
     public BackupVerifyCommand()
         : base(
             "verify",
-            "Prove that a quorum's pieces of a backup give the key, without showing or restoring it",
+            "Prove that a quorum's pieces of a backup give the key, without showing or restoring the key",
             "vaultgrid key backup verify recovery/funds-*.backup --piece 1.piece --piece 2.piece",
             only: null
         )

@@ -7,7 +7,7 @@ namespace VaultGrid.Cli.Ca;
 internal sealed class CaAdminsCommand()
     : LeafCommand(
         "admins",
-        "Write the administrators' first policy, which every node pins when it is provisioned",
+        "Write the administrators' first policy, which every node pins when provisioned",
         "vaultgrid ca admins --quorum 2 --admin admin-1.pem --admin admin-2.pem --admin admin-3.pem --out admins.json"
     )
 {

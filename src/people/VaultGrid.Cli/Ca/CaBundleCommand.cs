@@ -9,7 +9,7 @@ namespace VaultGrid.Cli.Ca;
 internal sealed class CaBundleCommand()
     : LeafCommand(
         "bundle",
-        "Write all CA certificates and newest revocation lists to one file, or publish them",
+        "Write all CA certificates and newest revocation lists to a single file, or publish them",
         "vaultgrid ca bundle ca --out authorities.pem"
     )
 {
@@ -17,7 +17,7 @@ internal sealed class CaBundleCommand()
     private readonly Option<string?> _out = Inputs.Optional("--out FILE", "Where the bundle goes (PEM)");
     private readonly Option<bool> _publish = Inputs.Flag("--publish", "Hand the bundle to the grid: relays and every node");
     private readonly Option<string?> _only = Inputs
-        .Optional("--only", "Of each rotated CA only the old or the new one, for programs of version 0.2.0 and before")
+        .Optional("--only", "Of each rotated CA only the old or the new CA, for programs of version 0.2.0 and before")
         .Among("old", "new");
 
     protected override async Task<Report> RunAsync(Invocation run)

@@ -8,7 +8,7 @@ namespace VaultGrid.Cli.Ca;
 internal sealed class CaInitCommand()
     : LeafCommand(
         "init",
-        "Make the Root, Admin, Operator, Relay, Device and Cluster CAs, each with its first revocation list",
+        "Make the Root, Admin, Operator, Relay, Device and Cluster CAs, each with a first revocation list",
         "vaultgrid ca init ca --clusters 3 --passphrase-file ca.pass"
     )
 {

@@ -22,7 +22,7 @@ internal sealed class CaIssueCommand()
         "--public-key FILE",
         "Certify this public key instead of making a key here: a file, or the PKCS#11 URI of a key on a token"
     );
-    private readonly Option<string> _out = Inputs.Required("--out FILE", "Where the certificate goes (PEM, with the CAs above it)");
+    private readonly Option<string> _out = Inputs.Required("--out FILE", "Where the certificate goes (PEM, with the CAs above)");
     private readonly Option<string?> _keyOut = Inputs.Optional("--key-out FILE", "Where the new private key goes (PEM, encrypted)");
     private readonly Option<string?> _keyPassphrase = Inputs.Optional(
         "--key-passphrase-file FILE",

@@ -7,7 +7,7 @@ namespace VaultGrid.Cli.Ca;
 internal sealed class CaRefreshListsCommand()
     : LeafCommand(
         "refresh-lists",
-        "Write the next revocation list of every CA, before the present ones are overdue",
+        "Write the next revocation list of every CA, before the present lists are overdue",
         "vaultgrid ca refresh-lists ca --passphrase-file ca.pass"
     )
 {
@@ -17,7 +17,7 @@ internal sealed class CaRefreshListsCommand()
     private readonly Argument<string> _directory = CaDirectory.Argument();
     private readonly Option<bool> _withoutRoot = Inputs.Flag(
         "--without-root",
-        "Keep the Root's present list, so that its key isn't needed"
+        "Keep the Root's present list, so that the Root's key isn't needed"
     );
     private readonly Option<string?> _only = Inputs.Optional(
         "--only CAS",

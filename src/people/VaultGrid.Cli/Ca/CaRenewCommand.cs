@@ -12,7 +12,7 @@ internal sealed class CaRenewCommand()
     private readonly Argument<string> _directory = CaDirectory.Argument();
     private readonly Option<string> _certificate = Inputs.Required(
         "--certificate FILE",
-        "The certificate of an admin, Trust operator, client, relay or node; it may have expired"
+        "The certificate of an admin, Trust operator, client, relay or node; the certificate may have expired"
     );
     private readonly Option<string> _out = Inputs.Required("--out FILE", "Where the new certificate goes");
 

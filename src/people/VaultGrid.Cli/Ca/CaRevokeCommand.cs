@@ -7,7 +7,7 @@ namespace VaultGrid.Cli.Ca;
 internal sealed class CaRevokeCommand()
     : LeafCommand(
         "revoke",
-        "Revoke a certificate and write its CA's next revocation list",
+        "Revoke a certificate and write the issuing CA's next revocation list",
         "vaultgrid ca revoke ca --identity vaultgrid://admin/3 --reason key-compromise --passphrase-file ca.pass"
     )
 {

@@ -10,14 +10,14 @@ namespace VaultGrid.Cli.Ca;
 internal sealed class CaRotateCommand()
     : LeafCommand(
         "rotate",
-        "Replace a CA by one with a new key, and issue its certificates again; the old key isn't needed",
+        "Replace a CA by a CA with a new key, and issue its certificates again; the old key isn't needed",
         "vaultgrid ca rotate ca admin-ca --out renewed --passphrase-file ca.pass"
     )
 {
     private readonly Argument<string> _directory = CaDirectory.Argument();
     private readonly Argument<string> _role = Inputs.Argument(
         "ROLE",
-        "The CA: root, admin-ca, operator-ca, relay-ca, device-ca or cluster-N. The CAs below it are rotated with it"
+        "The CA: root, admin-ca, operator-ca, relay-ca, device-ca or cluster-N. The CAs below are rotated too"
     );
     private readonly Option<string?> _out = Inputs.Optional("--out DIR", "Directory for the new certificates");
     private readonly Option<bool> _finish = Inputs.Flag("--finish", "Revoke the old CA, once everybody has the new certificate");

@@ -6,7 +6,7 @@ namespace VaultGrid.Cli.Ca;
 internal sealed class CaSignDeviceCommand()
     : LeafCommand(
         "sign-device",
-        "Certify a node's device key, if its enclave obeys the administrators that are meant",
+        "Certify a node's device key, if the enclave obeys the administrators that are meant",
         "vaultgrid ca sign-device ca 1/2 --request node-1-2.csr --admins admins.json --device-key 0x… --out node-1-2.pem --passphrase-file ca.pass"
     )
 {
@@ -16,7 +16,7 @@ internal sealed class CaSignDeviceCommand()
     private readonly Option<string> _admins = Inputs.Required("--admins FILE", "The administrators' policy that the node must have pinned");
     private readonly Option<Hash256?> _deviceKey = Inputs.Hash(
         "--device-key",
-        "The node's device key, as its own host shows it; a request for another key is refused"
+        "The node's device key, as the node's own host shows; a request for another key is refused"
     );
     private readonly Option<string> _out = Inputs.Required("--out FILE", "Where the certificate goes");
 

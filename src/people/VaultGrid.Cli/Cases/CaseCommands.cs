@@ -20,7 +20,7 @@ internal static class CaseCommands
 
     public static Argument<string> Key() => Inputs.Argument("KEY", "The key, as in 1/sol, or one of its wallet accounts");
 
-    public static Argument<string> Case() => Inputs.Argument("CASE", "As 'case list' shows it: a deposit's id, ACCOUNT/PAYMENT, or a hash");
+    public static Argument<string> Case() => Inputs.Argument("CASE", "As 'case list' shows: a deposit's id, ACCOUNT/PAYMENT, or a hash");
 
     public static async Task<NamedKey> FindKeyAsync(Invocation run, string name)
     {

@@ -1,7 +1,11 @@
 namespace VaultGrid.Cli.Cases;
 
 internal sealed class CaseShowCommand()
-    : LeafCommand("show", "Show a case: what it does, why it waits, and its history", "vaultgrid case show exchange exchange/wd-3")
+    : LeafCommand(
+        "show",
+        "Show a case: what the transfer does, why the case waits, and the history",
+        "vaultgrid case show exchange exchange/wd-3"
+    )
 {
     private readonly Argument<string> _key = CaseCommands.Key();
     private readonly Argument<string> _case = CaseCommands.Case();

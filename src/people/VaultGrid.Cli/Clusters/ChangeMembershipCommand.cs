@@ -16,7 +16,7 @@ internal sealed class ChangeMembershipCommand()
     private readonly MembershipOptions _membership = new();
     private readonly Option<string?> _predecessor = Inputs.Optional(
         "--predecessor FILE",
-        "The membership record in force (else it is asked of the grid)"
+        "The membership record in force (else the record is asked of the grid)"
     );
     private readonly Option<string?> _admins = AdminsInForce.Option();
     private readonly RequestOptions _request = new();

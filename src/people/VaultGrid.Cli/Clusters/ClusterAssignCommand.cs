@@ -25,7 +25,7 @@ internal sealed class ClusterAssignCommand : LeafCommand
     public ClusterAssignCommand()
         : base(
             "assign",
-            "Write the request to assign a cluster to a customer, with a limit of keys; a grid that is open does it at once",
+            "Write the request to assign a cluster to a customer, with a limit of keys; a grid that is open does so at once",
             "vaultgrid cluster assign 1 --customer acme --max-keys 100 --purpose 'a new customer' --out assign.json"
         ) => _change.Request.Out.Required = _change.Request.Purpose.Required = false;
 

@@ -24,7 +24,7 @@ internal sealed class ClusterAuditCommand()
         CustomParser = Parse,
     };
     private readonly Option<bool> _all = Inputs.Flag("--all", "Every cluster of the grid");
-    private readonly Option<bool> _last = Inputs.Flag("--last", "Show the last audit instead of making one");
+    private readonly Option<bool> _last = Inputs.Flag("--last", "Show the last audit instead of making another");
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

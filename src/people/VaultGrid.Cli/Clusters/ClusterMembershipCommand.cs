@@ -7,7 +7,7 @@ namespace VaultGrid.Cli.Clusters;
 internal sealed class ClusterMembershipCommand()
     : LeafCommand(
         "membership",
-        "Show the membership record in force (to change it: 'vaultgrid request new change-membership')",
+        "Show the membership record in force (to change the record: 'vaultgrid request new change-membership')",
         "vaultgrid cluster membership 1"
     )
 {

@@ -14,10 +14,10 @@ internal sealed class ClusterPinCommand()
     )
 {
     private readonly Argument<ClusterId> _cluster = Inputs.ClusterArgument();
-    private readonly DeviceOption _devices = new("A member's device key, as its own host shows it; given once for each");
+    private readonly DeviceOption _devices = new("A member's device key, as the member's own host shows; given once for each");
     private readonly Option<string?> _ca = Inputs.Optional(
         "--ca DIR",
-        "The CA directory, or a copy without its keys: its nodes' certificates are searched for strangers"
+        "The CA directory, or a copy without the keys: the nodes' certificates are searched for strangers"
     );
     private readonly Option<bool> _despiteFindings = Inputs.Flag(
         "--despite-findings",

@@ -6,7 +6,7 @@ using VaultGrid.Model.Json;
 namespace VaultGrid.Cli.Clusters;
 
 internal sealed class ClusterStatusCommand()
-    : LeafCommand("status", "Show a cluster and how each of its nodes answers", "vaultgrid cluster status 1")
+    : LeafCommand("status", "Show a cluster and how each of the nodes answers", "vaultgrid cluster status 1")
 {
     private readonly Argument<ClusterId> _cluster = Inputs.ClusterArgument();
 

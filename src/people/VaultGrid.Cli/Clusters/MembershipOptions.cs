@@ -8,10 +8,10 @@ namespace VaultGrid.Cli.Clusters;
 internal sealed class MembershipOptions : OptionGroup
 {
     private readonly Option<string> _nodes = Inputs.Required("--nodes LIST", "Numbers of the members, such as 1,2,3");
-    private readonly DeviceOption _devices = new("A new member's device key, as its own host shows it; given once for each");
+    private readonly DeviceOption _devices = new("A new member's device key, as the member's own host shows; given once for each");
     private readonly Option<int?> _write = Inputs.Optional<int?>(
         "--write-witnesses W",
-        "w: how many other members record a step before it takes effect [default: 1; as in force if the number of members stays]"
+        "w: how many other members record a step before the step takes effect [default: 1; as in force if the number of members stays]"
     );
     private readonly Option<int?> _read = Inputs.Optional<int?>(
         "--read-witnesses R",
@@ -19,17 +19,17 @@ internal sealed class MembershipOptions : OptionGroup
     );
     private readonly Option<string?> _adapters = Inputs.Optional(
         "--adapters LIST",
-        "Only nodes that rest on one of these get keys, such as pkcs11,tpm, or any [default: as in force, at first any]"
+        "Only nodes that rest on any of these get keys, such as pkcs11,tpm, or any [default: as in force, at first any]"
     );
     private readonly Option<string?> _measurements = Inputs.Optional(
         "--measurements LIST",
-        "Only nodes that run one of these programs get keys (node attest tells the measurement), or any [default: as in force]"
+        "Only nodes that run any of these programs get keys (node attest tells the measurement), or any [default: as in force]"
     );
     private readonly TeeOption _tee = new("Only nodes whose evidence meets these clauses get keys and shares [default: as in force]");
     private readonly Option<bool> _noTee = Inputs.Flag("--no-tee", "Drop the demand that is in force");
     private readonly Option<bool> _despiteEvidence = Inputs.Flag(
         "--despite-evidence",
-        "Write the request although no member meets its demand"
+        "Write the request although no member meets the new demand"
     );
 
     /// <summary>The record, with its device keys, and with the demand that was given or else the one in force.</summary>

@@ -17,7 +17,7 @@ internal sealed record Check(string Name, string Page, Func<SiteSurvey, Task<IEn
         new("nodes", "docs/reference/checks.md", NodeCheck.ExamineAsync),
         new("alarms", "docs/more/dealt-keys.md", NodeCheck.ExamineAlarms),
         new("keys", "docs/reference/checks.md", KeyCheck.Examine),
-        new("spares", "docs/operate/routine.md", SpareCheck.Examine),
+        new("spares", "docs/reference/checks.md", SpareCheck.Examine),
         new("pins", "docs/build/backend.md", PinCheck.ExamineAsync),
         new("device-keys", "docs/operate/upgrade.md", PinCheck.ExamineDeviceKeys),
         new("backups", "docs/operate/recovery.md", BackupCheck.Examine),

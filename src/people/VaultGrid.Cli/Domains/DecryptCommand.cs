@@ -22,7 +22,7 @@ internal sealed class DecryptCommand()
     private readonly Argument<string> _input = Inputs.Argument("IN", "The encrypted file ('-': standard input)");
     private readonly Argument<string> _output = Inputs.Argument(
         "OUT",
-        "Where the plaintext goes ('-': standard output, each chunk once it is verified: mind the exit code)"
+        "Where the plaintext goes ('-': standard output, each chunk once the chunk is verified: mind the exit code)"
     );
 
     protected override async Task<Report> RunAsync(Invocation run)

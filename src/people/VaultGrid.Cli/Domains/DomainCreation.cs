@@ -7,14 +7,16 @@ namespace VaultGrid.Cli.Domains;
 /// <summary>Has an HSM make a Domain, for an operator of the Trust or a client that claims <c>create</c> for its id.</summary>
 internal sealed class DomainCreation : OptionGroup
 {
-    private readonly Option<TrustId?> _chain = Inputs.Chain("Id of the lineage of Trusts that it stands under").With(required: true);
+    private readonly Option<TrustId?> _chain = Inputs
+        .Chain("Id of the lineage of Trusts that the Domain stands under")
+        .With(required: true);
     private readonly Option<string> _kind = Inputs
         .Optional("--kind", $"What its master key is: {string.Join(", ", MasterKeyKinds.Names)}", "aes-256")
         .Among([.. MasterKeyKinds.Names]);
 
     private readonly Option<string?> _owner = Inputs.Optional(
         "--owner N|URI",
-        "The Trust operator whose signing key it will be: a number or an identity"
+        "The Trust operator whose signing key the Domain will be: a number or an identity"
     );
 
     private readonly Option<string[]> _users = UserOption.Option();

@@ -10,7 +10,7 @@ namespace VaultGrid.Cli.Domains;
 /// </summary>
 internal static class DomainInput
 {
-    public const string Description = "The Domain: its id, or the file of its document";
+    public const string Description = "The Domain: an id, or the file of the Domain's document";
     public const string DescriptionOfMaster = $"{Description}; ID@VERSION for an earlier master key";
 
     public static async Task<Domain> ReadAsync(Invocation run, string text)

@@ -4,7 +4,7 @@ using System.Text.Json.Nodes;
 namespace VaultGrid.Cli.Domains;
 
 internal sealed class DomainNewIdCommand()
-    : LeafCommand("new-id", "Draw the id of a new Domain: certificates claim it before the Domain is made", "vaultgrid domain new-id")
+    : LeafCommand("new-id", "Draw the id of a new Domain: certificates claim the id before the Domain is made", "vaultgrid domain new-id")
 {
     protected override Task<Report> RunAsync(Invocation run)
     {

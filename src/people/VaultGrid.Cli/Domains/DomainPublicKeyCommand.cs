@@ -9,7 +9,10 @@ internal sealed class DomainPublicKeyCommand()
     : LeafCommand("public-key", "Show the public key of a key-pair Domain", "vaultgrid domain public-key 7d9b1c4e-… --out operator-1.pub")
 {
     private readonly Argument<string> _domain = Inputs.Argument("DOMAIN", DomainInput.DescriptionOfMaster);
-    private readonly Option<string?> _out = Inputs.Optional("--out FILE", "Where it goes (PEM), for 'ca issue --public-key' and openssl");
+    private readonly Option<string?> _out = Inputs.Optional(
+        "--out FILE",
+        "Where the public key goes (PEM), for 'ca issue --public-key' and openssl"
+    );
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

@@ -10,7 +10,7 @@ internal sealed class DomainRewrapFileCommand()
         "vaultgrid domain rewrap-file report.pdf.vault"
     )
 {
-    private readonly Argument<string> _file = Inputs.Argument("FILE", "An encrypted file; its header is changed in place");
+    private readonly Argument<string> _file = Inputs.Argument("FILE", "An encrypted file; the header is changed in place");
     private readonly Option<string?> _domain = Inputs.Optional(
         "--domain ID|FILE",
         DomainInput.Description + " (else the grid's, by the file's header)"

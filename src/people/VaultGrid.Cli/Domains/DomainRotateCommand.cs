@@ -5,7 +5,7 @@ namespace VaultGrid.Cli.Domains;
 internal sealed class DomainRotateCommand()
     : LeafCommand(
         "rotate",
-        "Re-wrap a Domain for the nodes of the newest Trust, or replace its list of users; data stay readable",
+        "Re-wrap a Domain for the nodes of the newest Trust, or replace the Domain's list of users; data stay readable",
         "vaultgrid domain rotate 7d9b1c4e-… --out d-2.json\nvaultgrid domain rotate 7d9b1c4e-… --new-master   then 'vaultgrid domain rewrap-file' for each file"
     )
 {
@@ -14,7 +14,7 @@ internal sealed class DomainRotateCommand()
     private readonly Argument<string> _domain = Inputs.Argument("DOMAIN", DomainInput.Description);
     private readonly Option<bool> _newMaster = Inputs.Flag(
         "--new-master",
-        "Draw a new master key for new data: what a node knew that was removed opens none of it"
+        "Draw a new master key for new data: what a node knew that was removed opens none of that data"
     );
     private readonly Option<uint> _oldest = Inputs.Optional<uint>(
         "--drop-below VERSION",
@@ -22,7 +22,10 @@ internal sealed class DomainRotateCommand()
     );
     private readonly Option<bool> _yes = Inputs.Flag("--yes", "Drop key pairs without asking");
     private readonly Option<string[]> _users = UserOption.Option();
-    private readonly Option<string?> _out = Inputs.Optional("--out FILE", "Where the next revision goes; the grid keeps it in any case");
+    private readonly Option<string?> _out = Inputs.Optional(
+        "--out FILE",
+        "Where the next revision goes; the grid keeps the revision in any case"
+    );
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

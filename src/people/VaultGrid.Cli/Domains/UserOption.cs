@@ -11,7 +11,7 @@ internal static class UserOption
         Inputs.Repeated(
             "--user FILE[=OPERATIONS]",
             "Certificate of a client or Trust operator that may use the Domain, with =encrypt,decrypt,sign,rotate for those alone; "
-                + "give it once for each user; claims then count for nothing"
+                + "give once for each user; claims then count for nothing"
         );
 
     /// <summary>The list; null if no user is given.</summary>

@@ -7,7 +7,7 @@ internal sealed class EventsCommand : LeafCommand
 {
     private readonly PageOptions _page = new();
     private readonly EventFilterOptions _filter = new();
-    private readonly Option<bool> _follow = Inputs.Flag("--follow", "Go on as events come, until Ctrl-C; with --json, each is one line");
+    private readonly Option<bool> _follow = Inputs.Flag("--follow", "Go on as events come, until Ctrl-C; with --json, each is a line");
 
     public EventsCommand()
         : base(
@@ -16,7 +16,7 @@ internal sealed class EventsCommand : LeafCommand
             "vaultgrid events --type deposit.final --after now --follow"
         )
     {
-        _page.After.Description = "A cursor, or 'now'; without it, the oldest event is first";
+        _page.After.Description = "A cursor, or 'now'; without this option, the oldest event is first";
         _page.After.HelpName = "CURSOR";
     }
 

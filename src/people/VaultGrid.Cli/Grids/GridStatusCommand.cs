@@ -11,7 +11,7 @@ namespace VaultGrid.Cli.Grids;
 internal sealed class GridStatusCommand()
     : LeafCommand(
         "status",
-        "Show the grid: its engine, its clusters, the other sites, its keys' safety, and what expires next",
+        "Show the grid: the engine, the clusters, the other sites, the keys' safety, and what expires next",
         "vaultgrid grid status --json"
     )
 {

@@ -16,12 +16,12 @@ internal sealed class GridUpCommand()
     private readonly Option<int> _nodes = Inputs.Optional("--nodes", "How many nodes in each", 3);
     private readonly Option<int> _sites = Inputs.Optional<int>(
         "--sites N",
-        "Bring up this many whole grids under one Root, each with its own administrators and one node, and no key"
+        "Bring up this many whole grids under the same Root, each with its own administrators and a single node, and no key"
     );
-    private readonly Option<int> _port = Inputs.Optional("--port", "Port of the relay; 0 takes a free one", 8443);
+    private readonly Option<int> _port = Inputs.Optional("--port", "Port of the relay; 0 takes a free port", 8443);
     private readonly Option<int> _consolePort = Inputs.Optional<int>(
         "--console-port PORT",
-        "Port of the web console on localhost [default: as before, 8444 beside 8443, or a free one]"
+        "Port of the web console on localhost [default: as before, 8444 beside 8443, or a free port]"
     );
     private readonly Option<string?> _directory = Inputs.Optional(
         "--directory DIR",
@@ -49,14 +49,14 @@ internal sealed class GridUpCommand()
     );
     private readonly Option<int> _chainPort = Inputs.Optional<int>(
         "--chain-port PORT",
-        "Port of that chain's node; implies --chain [default: a free one]"
+        "Port of that chain's node; implies --chain [default: a free port]"
     );
     private readonly Option<string> _adapter = Inputs
         .Optional("--adapter", "What the enclaves rest on; hardware is emulated by SoftHSM2 and swtpm", "software")
         .Among("software", "pkcs11", "tpm");
     private readonly Option<bool> _withoutWitnesses = Inputs.Flag(
         "--without-witnesses",
-        "Let a node start while others of its cluster are down; a store that was put back goes unnoticed"
+        "Let a node start while others of the cluster are down; a store that was put back goes unnoticed"
     );
     private readonly Option<string?> _image = Inputs.Optional(
         "--image DIR",

@@ -11,7 +11,7 @@ namespace VaultGrid.Cli.Guides;
 internal sealed class GridRebuildCommand()
     : GuideCommand(
         "rebuild",
-        "Rebuild a lost site from a copy of its recovery folder: does your part, and says who is next",
+        "Rebuild a lost site from a copy of the recovery folder: does your part, and says who is next",
         "vaultgrid grid rebuild rebuild --as operator"
     )
 {

@@ -7,12 +7,13 @@ internal sealed class GuideOptions : OptionGroup
 {
     public const string ToldVariable = "VAULTGRID_TOLD_FILE";
 
-    public Argument<string> Folder { get; } = Inputs.Argument("DIR", "The folder that goes from hand to hand; it gets no private key");
+    public Argument<string> Folder { get; } =
+        Inputs.Argument("DIR", "The folder that goes from hand to hand; the folder gets no private key");
 
     public Option<string?> As { get; } =
         Inputs.Optional(
             "--as WHO",
-            "Do the part of officer, operator, admin/N, host/NAME, client/NAME or person/NAME; without it, show the steps"
+            "Do the part of officer, operator, admin/N, host/NAME, client/NAME or person/NAME; without this option, show the steps"
         );
 
     public Option<bool> Stay { get; } =
@@ -27,7 +28,7 @@ internal sealed class GuideOptions : OptionGroup
         );
 
     public Option<string?> Key { get; } =
-        Inputs.Optional("--key FILE", "Your private key, if it isn't in your directory: a file or a PKCS#11 URI");
+        Inputs.Optional("--key FILE", "Your private key, if the key isn't in your directory: a file or a PKCS#11 URI");
 
     public Option<string?> RecoveryKey { get; } =
         Inputs.Optional(
@@ -36,10 +37,10 @@ internal sealed class GuideOptions : OptionGroup
         );
 
     public Option<Hash256?> Witness { get; } =
-        Inputs.Hash("--witness", "For the operator, if a restore asks for it: the device key that witnessed a later policy");
+        Inputs.Hash("--witness", "For the operator, if a restore asks for this: the device key that witnessed a later policy");
 
     public Option<string[]> Opened { get; } =
-        Inputs.Repeated("--opened FILE", "For the operator, if a restore asks for it: an administrator's record of opened shares");
+        Inputs.Repeated("--opened FILE", "For the operator, if a restore asks for this: an administrator's record of opened shares");
 
     public Option<bool> Yes { get; } = Inputs.Flag("--yes", "Don't ask for confirmation; fingerprints are compared all the same");
 

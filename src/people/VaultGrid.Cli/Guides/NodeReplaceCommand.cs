@@ -18,7 +18,7 @@ internal sealed class NodeReplaceCommand()
 
     private readonly Argument<string> _nodes = Inputs.Argument(
         "NODE",
-        "The lost node, such as 1/3; or several of one cluster, such as 1/2,1/3"
+        "The lost node, such as 1/3; or several of the same cluster, such as 1/2,1/3"
     );
 
     protected override string Typed(Invocation run) => $"vaultgrid node replace {string.Join(',', LostNodes(run))}";

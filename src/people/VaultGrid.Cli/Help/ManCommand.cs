@@ -6,7 +6,7 @@ internal sealed class ManCommand() : LeafCommand("man", "Install the man pages",
 {
     private readonly Argument<string> _directory = Inputs.Argument(
         "DIR",
-        "A directory that man searches; earlier pages of VaultGrid in it are replaced"
+        "A directory that man searches; earlier pages of VaultGrid in that directory are replaced"
     );
 
     protected override async Task<Report> RunAsync(Invocation run)

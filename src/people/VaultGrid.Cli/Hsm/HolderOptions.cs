@@ -14,7 +14,7 @@ internal sealed class HolderOptions : OptionGroup
     private readonly Option<int> _faulty = Inputs.Optional("--faulty F", "How many of them may be malicious (f): f + 1 use the key", 1);
 
     private readonly DeviceOption _devices = new(
-        "A holder's device key, as its own host shows it [default: the one in its cluster's membership record]"
+        "A holder's device key, as the holder's own host shows [default: the key in the cluster's membership record]"
     );
 
     /// <summary>For a key that has had holders: they are the default.</summary>

@@ -8,7 +8,7 @@ internal sealed class HsmCeremonyCommand()
         "vaultgrid hsm ceremony 0x…"
     )
 {
-    private readonly Argument<string> _ceremony = Inputs.Argument("CEREMONY", "Its hash: for an approved request the request's");
+    private readonly Argument<string> _ceremony = Inputs.Argument("CEREMONY", "The ceremony's hash: for an approved request the request's");
 
     protected override async Task<Report> RunAsync(Invocation run) =>
         Hash256.TryParse(run.Get(_ceremony), out var hash)

@@ -15,7 +15,7 @@ internal sealed class HsmEncCommand()
 internal sealed class HsmDecCommand()
     : HsmFileCommand(
         "dec",
-        "Decrypt a file under the symmetric key that it was encrypted under",
+        "Decrypt a file under the symmetric key that the file was encrypted under",
         "vaultgrid hsm dec archive --in plan.pdf.vg --out plan.pdf",
         DiseFile.DecryptAsync
     );

@@ -13,7 +13,7 @@ internal abstract class HsmFileCommand(string name, string description, string e
 {
     private readonly SharedKeyInput _key = new();
     private readonly Option<string> _in = Inputs.Required("--in FILE", "The file to read");
-    private readonly Option<string> _out = Inputs.Required("--out FILE", "The file to write; it must not exist");
+    private readonly Option<string> _out = Inputs.Required("--out FILE", "The file to write; the file must not exist");
 
     protected delegate Task<Outcome<IReadOnlyList<Blame>>> Transform(
         SharedKeyCaller caller,

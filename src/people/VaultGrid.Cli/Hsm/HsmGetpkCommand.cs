@@ -10,7 +10,7 @@ namespace VaultGrid.Cli.Hsm;
 internal sealed class HsmGetpkCommand()
     : LeafCommand(
         "getpk",
-        "Show a public key, verified by its holders' signatures",
+        "Show a public key, verified by the holders' signatures",
         "vaultgrid hsm getpk vault --scheme taproot --path m/0/7 --tweak key"
     )
 {

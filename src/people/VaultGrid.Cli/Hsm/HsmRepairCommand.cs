@@ -2,7 +2,11 @@ namespace VaultGrid.Cli.Hsm;
 
 /// <summary>Gives a holder its lost share back now; the grid does so by itself when it notices.</summary>
 internal sealed class HsmRepairCommand()
-    : LeafCommand("repair", "Have a lost share repaired by other holders, who don't learn it", "vaultgrid hsm repair vault --node 1/3")
+    : LeafCommand(
+        "repair",
+        "Have a lost share repaired by other holders, who don't learn the share",
+        "vaultgrid hsm repair vault --node 1/3"
+    )
 {
     private readonly SharedKeyInput _key = new();
     private readonly Option<string> _node = Inputs.Required("--node NODE", "The holder that has lost its share, as cluster/node");

@@ -11,17 +11,20 @@ internal sealed class HsmReplaceCommand : SharedKeyRequestCommand
     private readonly Option<NodeId> _node = Inputs.Node("The holder that was lost, as cluster/node");
     private readonly Option<string?> _certificate = Inputs.Optional(
         "--certificate FILE",
-        "The node's new certificate (else its device key is the one that the members' record names; without pins, the grid's word)"
+        "The node's new certificate (else the device key is the key that the members' record names; without pins, the grid's word)"
     );
     private readonly Option<string?> _backup = Inputs.Optional(
         "--backup FILE",
-        "A backup of the version in force, where too few holders are left to tell of it"
+        "A backup of the version in force, where too few holders are left to tell of that version"
     );
     private readonly Option<Hash256?> _device = Inputs.Hash(
         "--device",
-        "The new device key as its host shows it, instead of --certificate"
+        "The new device key as the node's host shows, instead of --certificate"
     );
-    private readonly Option<Hash256?> _replaces = Inputs.Hash("--replaces", "The device key that was lost (else it is asked of the grid)");
+    private readonly Option<Hash256?> _replaces = Inputs.Hash(
+        "--replaces",
+        "The device key that was lost (else that key is asked of the grid)"
+    );
 
     public HsmReplaceCommand(string path)
         : base(

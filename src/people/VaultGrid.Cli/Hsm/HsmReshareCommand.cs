@@ -8,7 +8,7 @@ namespace VaultGrid.Cli.Hsm;
 internal sealed class HsmReshareCommand(string name)
     : SharedKeyRequestCommand(
         name,
-        "Write the request to share a key among other nodes, or with another number of faulty ones; the public key stays",
+        "Write the request to share a key among other nodes, or with another number of faulty nodes; the public key stays",
         "vaultgrid hsm reshare vault --holders 1/1,1/2,1/3,2/1,2/2,2/3,2/4 --faulty 2 --purpose 'second site' --out reshare.json"
     )
 {

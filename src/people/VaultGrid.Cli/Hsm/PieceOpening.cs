@@ -19,7 +19,7 @@ internal sealed class PieceOpening : OptionGroup
     );
     private readonly Option<string> _key = Inputs.Required(
         "--admin-key FILE",
-        "Its private key, or your recovery key: a file or a PKCS#11 URI"
+        "That certificate's private key, or your recovery key: a file or a PKCS#11 URI"
     );
     private readonly Option<string?> _passphrase = Inputs.Optional(
         "--admin-passphrase-file FILE",

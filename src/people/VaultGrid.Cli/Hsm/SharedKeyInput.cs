@@ -9,7 +9,7 @@ namespace VaultGrid.Cli.Hsm;
 /// </summary>
 internal sealed class SharedKeyInput : OptionGroup
 {
-    public Argument<string> Key { get; } = Inputs.Argument("KEY", "Name of the key, or its key hash");
+    public Argument<string> Key { get; } = Inputs.Argument("KEY", "Name of the key, or the key hash");
 
     public Option<string?> Scheme { get; } = SchemeOption.Option(required: false);
 

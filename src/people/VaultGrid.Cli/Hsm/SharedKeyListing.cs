@@ -8,7 +8,7 @@ namespace VaultGrid.Cli.Hsm;
 internal sealed class SharedKeyListing : OptionGroup
 {
     public Option<bool> Mine { get; } =
-        Inputs.Flag("--mine", "Only keys whose policy lets your certificate use them without approvals, with what it may do");
+        Inputs.Flag("--mine", "Only keys whose policy lets your certificate use them without approvals, with what you may do");
 
     public static Report Table(Page<SharedKeyStatus> page) =>
         new Report(new JsonObject { ["keys"] = new JsonArray([.. page.Items.Select(HsmText.Json)]), ["next"] = page.Next }).Table(

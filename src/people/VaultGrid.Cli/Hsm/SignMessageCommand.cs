@@ -6,7 +6,7 @@ namespace VaultGrid.Cli.Hsm;
 internal sealed class SignMessageCommand()
     : LeafCommand(
         "sign-message",
-        "Write a request that a key of several nodes signs a message; the quorum of the key's policy approves it",
+        "Write a request that a key of several nodes signs a message; the quorum of the key's policy approves",
         "vaultgrid request new sign-message vault --message-hex 0x00 --tweak key --purpose 'withdrawal 17' --out request.json"
     )
 {

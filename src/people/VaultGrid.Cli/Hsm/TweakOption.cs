@@ -6,7 +6,7 @@ internal static class TweakOption
     public static Option<string?> Option() =>
         Inputs.Optional(
             "--tweak TWEAK",
-            "For taproot: none (the key itself), key (its BIP-86 output), or the Merkle root of its output's scripts [default: none]"
+            "For taproot: none (the key itself), key (the key's BIP-86 output), or the Merkle root of the output's scripts [default: none]"
         );
 
     public static TaprootTweak? Read(string? text, SigningAlgorithm? algorithm)

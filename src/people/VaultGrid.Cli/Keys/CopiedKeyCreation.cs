@@ -8,7 +8,7 @@ internal sealed class CopiedKeyCreation : OptionGroup
     public const string Risk = "every node has the whole of a copied key, so breaking into one is enough";
 
     private readonly Option<ClusterId> _cluster = Inputs.Cluster();
-    private readonly Option<uint> _node = Inputs.Optional<uint>("--node N", "Number of the node that makes it", 1);
+    private readonly Option<uint> _node = Inputs.Optional<uint>("--node N", "Number of the node that makes the key", 1);
 
     public async Task<Report> RunAsync(Invocation run, KeyId name, NewKeyOptions options)
     {

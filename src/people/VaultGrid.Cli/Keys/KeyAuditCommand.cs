@@ -6,7 +6,7 @@ namespace VaultGrid.Cli.Keys;
 internal sealed class KeyAuditCommand()
     : LeafCommand(
         "audit",
-        "Have a key sign at most 8 bytes under its audit tag: shows that a node holds the key, and can be nothing else",
+        "Have a key sign at most 8 bytes under the audit tag: shows that a node holds the key, and can be nothing else",
         "vaultgrid key audit treasury --cluster 1 --node 2 --message 0x0102030405060708"
     )
 {

@@ -17,11 +17,11 @@ internal sealed class KeyBackupCommand : ExistingKeyVerb
     private readonly Option<bool> _allSites = Inputs.Flag("--all-sites", "Fetch the shares of every site in --grid, not only the first's");
     private readonly Option<string> _out = Inputs.Required(
         "--out FILE",
-        "Where the backup goes; for a shared key a folder, with one file for each share"
+        "Where the backup goes; for a shared key a folder, with a file for each share"
     );
 
     public KeyBackupCommand(string example, KeyCustody? only = null)
-        : base("backup", "Fetch a key's backup, which a quorum of its administrators opens; of a Domain, its document", example, only)
+        : base("backup", "Fetch a key's backup, which a quorum of the key's administrators opens; of a Domain, the document", example, only)
     {
         Offer(ForPolicies, [_recipients.Request, _recipients.Approvals], needs: ForClusters);
         Offer(ForPolicies, [_recipients.Admins, _recipients.Recovery]);

@@ -50,5 +50,5 @@ internal static class KeyBackupFile
 
     /// <summary>The argument for a backup's files.</summary>
     public static Argument<string[]> Argument(string more = "") =>
-        Inputs.Argument<string[]>("BACKUP", $"The backup's file; of a shared key, the files of its shares{more}", ArgumentArity.OneOrMore);
+        Inputs.Argument<string[]>("BACKUP", $"The backup's file; of a shared key, the files of the shares{more}", ArgumentArity.OneOrMore);
 }

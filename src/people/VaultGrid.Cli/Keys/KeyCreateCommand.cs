@@ -8,9 +8,9 @@ namespace VaultGrid.Cli.Keys;
 /// <summary>Writes the request for a new key and, beside it, its first policy; or has a Domain made, which takes no request.</summary>
 internal sealed class KeyCreateCommand : KeyVerb
 {
-    private readonly Argument<string> _key = Inputs.Argument("KEY", "Name of the key; for a Domain its id, from 'domain new-id'");
+    private readonly Argument<string> _key = Inputs.Argument("KEY", "Name of the key; for a Domain the id, from 'domain new-id'");
     private readonly Option<string?> _custody = CustodyOption(
-        "Who holds it: every node of a cluster a copy, clusters a dealer's shares, nodes the shares that they generate, "
+        "Who holds the key: every node of a cluster a copy, clusters a dealer's shares, nodes the shares that they generate, "
             + "or the nodes of a Trust a Domain [default: copied]"
     );
     private readonly NewKeyOptions _new = new();
@@ -37,7 +37,7 @@ internal sealed class KeyCreateCommand : KeyVerb
         // The dealer has no grid to ask.
         (admins.Required, request.Authorities.Required) = (true, true);
         Offer(ForPolicies, [admins, request.Authorities], needs: [KeyCustody.Dealt]);
-        request.Out.Description = "Where the request goes, with its document beside it; for a Domain, where its document goes";
+        request.Out.Description = "Where the request goes, with the document beside it; for a Domain, where the Domain's document goes";
         Offer(ForAll, [request.Out], needs: ForPolicies);
     }
 

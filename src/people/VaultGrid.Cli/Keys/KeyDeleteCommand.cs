@@ -14,7 +14,7 @@ internal sealed class KeyDeleteCommand : ExistingKeyVerb
     private readonly RequestOptions _request = new();
 
     public KeyDeleteCommand(string name, string example, KeyCustody? only = null)
-        : base(name, "Write the request to destroy a key on all its nodes, for good. A Domain is retired at once", example, only)
+        : base(name, "Write the request to destroy a key on all nodes, for good. A Domain is retired at once", example, only)
     {
         Offer(ForClusters, _inForce.All);
         Offer(ForPolicies, _request.All.Prepend(_admins));

@@ -15,7 +15,7 @@ internal sealed class KeyListCommand : KeyVerb
     private readonly DomainListing _domains = new();
 
     public KeyListCommand()
-        : base("list", "List the keys that you have rights on, of one cluster or of all", "vaultgrid key list --cluster 1", null)
+        : base("list", "List the keys that you have rights on, of a cluster or of all", "vaultgrid key list --cluster 1", null)
     {
         Offer(ForPolicies, [_cluster]);
         Offer([KeyCustody.Shared], [_shared.Mine]);

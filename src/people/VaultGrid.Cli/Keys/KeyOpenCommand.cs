@@ -10,14 +10,14 @@ namespace VaultGrid.Cli.Keys;
 /// <summary>An administrator's part of restoring a key or a share.</summary>
 internal sealed class KeyOpenCommand : KeyVerb
 {
-    private readonly Argument<string[]> _backup = KeyBackupFile.Argument(", or the request that restores it");
+    private readonly Argument<string[]> _backup = KeyBackupFile.Argument(", or the request that restores the key");
     private readonly Option<NodeId> _node = Inputs.Node("The node that is to restore the key, such as 1/1");
-    private readonly Option<bool> _yes = Inputs.Flag("--yes", "With a request: don't ask; for scripts that have checked it");
-    private readonly Option<Hash256?> _hash = Inputs.Hash("--hash", "With a request: open only for the one with this hash");
+    private readonly Option<bool> _yes = Inputs.Flag("--yes", "With a request: don't ask; for scripts that have checked the request");
+    private readonly Option<Hash256?> _hash = Inputs.Hash("--hash", "With a request: open only for the request with this hash");
     private readonly PieceOpening _opening = new();
 
     public KeyOpenCommand(string example, KeyCustody? only = null)
-        : base("open", "Open your piece of a backup for the enclaves that test or restore it", example, only)
+        : base("open", "Open your piece of a backup for the enclaves that test or restore the key", example, only)
     {
         Offer(ForClusters, [_node]);
         Offer([KeyCustody.Shared], [_yes, _hash]);

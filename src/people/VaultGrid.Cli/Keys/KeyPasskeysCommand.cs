@@ -18,7 +18,7 @@ internal sealed class KeyPasskeysCommand()
     );
     private readonly Option<string[]> _remove = Inputs.Repeated(
         "--remove WHOSE",
-        "An administrator's number for all their passkeys, or the hash or code of one as 'key show' prints it; may be given again"
+        "An administrator's number for all their passkeys, or the hash or code of a passkey as 'key show' prints; may be given again"
     );
 
     private readonly Option<uint?> _beside = Inputs.Optional<uint?>(

@@ -7,9 +7,9 @@ namespace VaultGrid.Cli.Keys;
 internal sealed class KeyPolicyCommand : ExistingKeyVerb
 {
     private readonly PolicyOptions _policy = new(isFirst: false);
-    private readonly Option<bool> _noRules = Inputs.Flag("--no-rules", "The key signs whatever its quorum approves");
+    private readonly Option<bool> _noRules = Inputs.Flag("--no-rules", "The key signs whatever the quorum approves");
     private readonly Option<bool> _nobody = Inputs.Flag("--permit-nobody", "No client may use the key without approvals from now on");
-    private readonly Option<bool> _never = Inputs.Flag("--refresh-never", "Shares are refreshed only when administrators approve it");
+    private readonly Option<bool> _never = Inputs.Flag("--refresh-never", "Shares are refreshed only when administrators approve");
     private readonly Option<bool> _keeps = Inputs.Flag(
         "--keep-requests",
         "Open signing requests stay open, and the new policy judges them"

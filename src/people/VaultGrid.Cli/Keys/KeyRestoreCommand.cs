@@ -25,13 +25,13 @@ internal sealed class KeyRestoreCommand : KeyVerb
     private readonly SiteAdminsOption _sites = new();
     private readonly Option<string[]> _opened = Inputs.Repeated(
         "--opened FILE",
-        "An administrator's record of which nodes were given which shares; it is added to yours"
+        "An administrator's record of which nodes were given which shares; the record is added to yours"
     );
     private readonly WitnessOption _witness = new();
     private readonly RequestOptions _request = new();
 
     public KeyRestoreCommand(string name, string example, KeyCustody? only = null)
-        : base(name, "Write the request to restore a lost key from its backup, or give the grid a Domain's document", example, only)
+        : base(name, "Write the request to restore a lost key from a backup, or give the grid a Domain's document", example, only)
     {
         Offer(ForClusters, [_node]);
         Offer(ForPolicies, [_pieces], needs: ForClusters);

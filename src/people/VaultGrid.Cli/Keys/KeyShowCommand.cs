@@ -10,7 +10,7 @@ internal sealed class KeyShowCommand : ExistingKeyVerb
     private readonly Option<string?> _out = Inputs.Optional("--out FILE", "Where its document goes");
 
     public KeyShowCommand(string example, KeyCustody? only = null)
-        : base("show", "Show a key, who holds it and its policy in force", example, only) => Offer([KeyCustody.Domain], [_out]);
+        : base("show", "Show a key, who holds the key, and the policy in force", example, only) => Offer([KeyCustody.Domain], [_out]);
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

@@ -12,13 +12,13 @@ internal sealed class KeySignCommand : LeafCommand
     private readonly RequestOptions _request = new();
     private readonly Option<string?> _resume = Inputs.Optional(
         "--resume FILE",
-        "The request that --purpose wrote: signs if it has its approvals, else ends with exit code 1"
+        "The request that --purpose wrote: signs if the request has enough approvals, else ends with exit code 1"
     );
 
     public KeySignCommand()
         : base(
             "sign",
-            "Sign with a key by a call of your own, or file a request for its administrators",
+            "Sign with a key by a call of your own, or file a request for the key's administrators",
             "vaultgrid key sign vault --message 'hello'\n"
                 + "vaultgrid key sign treasury --transaction payout.json --path \"m/44'/60'/0'/0/0\" --purpose 'invoice 17' --out request.json\n"
                 + "vaultgrid key sign treasury --resume request.json"

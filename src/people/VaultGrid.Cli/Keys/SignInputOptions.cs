@@ -11,9 +11,9 @@ internal sealed class SignInputOptions : OptionGroup
     private readonly MessageInput _message = new();
     private readonly Option<Hash256?> _digest = Inputs.Hash("--digest", "A digest for ECDSA or RSA; of a message they sign the SHA-256");
     private readonly Option<string?> _transaction = Inputs.Optional("--transaction FILE", $"A transaction: {AnyTransactionFile.Forms}");
-    private readonly Option<string?> _psbt = Inputs.Optional("--psbt FILE", "A PSBT; --path is that of its account");
+    private readonly Option<string?> _psbt = Inputs.Optional("--psbt FILE", "A PSBT; --path is that of the paying account");
     private readonly Option<string?> _algorithm = Inputs
-        .Optional("--algorithm", "How it is signed [default: the one of the key's algorithms that fits]")
+        .Optional("--algorithm", "How the input is signed [default: the one of the key's algorithms that fits]")
         .Among([.. KeyAlgorithm.All.Select(algorithm => algorithm.Name)]);
     private readonly Option<DerivationPath?> _path = Inputs.Path(
         "Path of the account that signs [default: m, the key itself; for Solana and Tron the first account]"
@@ -23,7 +23,7 @@ internal sealed class SignInputOptions : OptionGroup
     private readonly SolanaOptions _solana = new();
     private readonly Option<bool> _otherAccount = Inputs.Flag(
         "--other-account",
-        "Tron: sign for another account, which has given its owner permission to the one at --path"
+        "Tron: sign for another account, which has given its owner permission to the account at --path"
     );
 
     private IEnumerable<Option> Sources => [.. _message.All, _digest, _transaction, _psbt];

@@ -7,7 +7,7 @@ namespace VaultGrid.Cli.Keys;
 internal sealed class WitnessOption
 {
     public Option<Hash256?> Option { get; } =
-        Inputs.Hash("--witness", "The device key that witnessed a later policy, if neither the backup nor your pins name it");
+        Inputs.Hash("--witness", "The device key that witnessed a later policy, if neither the backup nor your pins name that key");
 
     /// <summary>The witness that the request has to name; null where the backup is enough.</summary>
     public Hash256? Read(Invocation run, KeyEvidence evidence, ShareBackup backup)

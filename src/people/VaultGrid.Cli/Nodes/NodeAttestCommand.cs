@@ -11,7 +11,7 @@ namespace VaultGrid.Cli.Nodes;
 internal sealed class NodeAttestCommand()
     : LeafCommand(
         "attest",
-        "Ask an enclave what it is: adapter, program, device key; signed with a fresh nonce, with the evidence of its TPM or TEE",
+        "Ask an enclave what it is: adapter, program, device key; signed with a fresh nonce, with the evidence of the TPM or TEE",
         "vaultgrid node attest 1/2 --adapter tpm"
     )
 {
@@ -24,10 +24,10 @@ internal sealed class NodeAttestCommand()
     private readonly Option<string?> _adapter = Inputs.Optional("--adapter KIND", "End with 1 where the enclave rests on something else");
     private readonly Option<Hash256?> _deviceKey = Inputs.Hash(
         "--device-key",
-        "The hash that the enclave printed on its host, for one that is not a member yet (else the pins must name it)"
+        "The hash that the enclave printed on its host, for a node that is not a member yet (else the pins must name the key)"
     );
     private readonly TeeOption _tee = new(
-        "End with 1 unless its evidence meets these clauses [default: the cluster's and the pins' demands]"
+        "End with 1 unless the evidence meets these clauses [default: the cluster's and the pins' demands]"
     );
 
     protected override async Task<Report> RunAsync(Invocation run)

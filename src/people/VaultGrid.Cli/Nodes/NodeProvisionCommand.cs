@@ -9,18 +9,18 @@ namespace VaultGrid.Cli.Nodes;
 internal sealed class NodeProvisionCommand()
     : LeafCommand(
         "provision",
-        "Give a fresh node its identity and pins; it makes its device key and asks for a certificate",
+        "Give a fresh node an identity and pins; the node makes a device key and asks for a certificate",
         "vaultgrid node provision 1/2 --adapter tpm --root authorities.pem --admins admins.json --out node-1-2.csr"
     )
 {
     private readonly Argument<NodeId> _node = Inputs.NodeArgument();
     private readonly Option<string> _root = Inputs.Required(
         "--root FILE",
-        "The Root CA's certificate, or a bundle that has it; after a rotation, all Roots"
+        "The Root CA's certificate, or a bundle that has that certificate; after a rotation, all Roots"
     );
     private readonly Option<string[]> _admins = Inputs.Required<string[]>(
         "--admins FILE",
-        "The administrators' policies from the first to the one in force; given once for each"
+        "The administrators' policies from the first to the policy in force; given once for each"
     );
 
     private readonly Option<string> _deviceKey = Inputs.Optional("--device-key", "Kind of device key", "p256").Among("p256", "rsa3072");

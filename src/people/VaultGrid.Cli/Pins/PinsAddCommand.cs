@@ -13,7 +13,7 @@ internal sealed class PinsAddCommand()
 {
     private readonly Option<string?> _trust = Inputs.Optional("--trust FILE", "The first Trust of a lineage");
     private readonly Option<string?> _domain = Inputs.Optional("--domain FILE", "A Domain, with its lineage");
-    private readonly TeeOption _tee = new("Believe only members whose evidence meets these clauses; replaces earlier ones");
+    private readonly TeeOption _tee = new("Believe only members whose evidence meets these clauses; replaces earlier clauses");
 
     protected override Task<Report> RunAsync(Invocation run)
     {

@@ -8,10 +8,10 @@ internal sealed class PinsForgetCommand()
 {
     private readonly Option<ClusterId> _cluster = Inputs
         .Cluster()
-        .With(required: false, "A cluster that was formed anew: forgets its members and its keys' policies");
+        .With(required: false, "A cluster that was formed anew: forgets the members and the keys' policies");
     private readonly Option<bool> _keepPolicies = Inputs.Flag(
         "--keep-policies",
-        "With --cluster: forgets only its members, so that no key comes back under an older policy unnoticed"
+        "With --cluster: forgets only the members, so that no key comes back under an older policy unnoticed"
     );
     private readonly Option<Hash256?> _key = Inputs.Hash("--key-hash", "A key whose name now belongs to another key");
     private readonly Option<string?> _account = Inputs.Optional(

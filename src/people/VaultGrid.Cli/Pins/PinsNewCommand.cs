@@ -12,11 +12,11 @@ internal sealed class PinsNewCommand()
         "vaultgrid pins new --admins admins.json --out pins.json"
     )
 {
-    private readonly Option<string> _admins = Inputs.Required("--admins FILE", "The first administrators' policy, or its hash");
+    private readonly Option<string> _admins = Inputs.Required("--admins FILE", "The first administrators' policy, or that policy's hash");
 
     private readonly Option<string[]> _own = Inputs.Optional<string[]>(
         "--cluster-admins CLUSTER=FILE",
-        "The policy that a cluster began under, if it is another, as at another site; once for each such cluster"
+        "The policy that a cluster began under, if that policy is another, as at another site; once for each such cluster"
     );
 
     private readonly Option<string> _out = Inputs.Required("--out FILE", "Where the pins go");

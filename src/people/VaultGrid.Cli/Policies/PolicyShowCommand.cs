@@ -15,7 +15,7 @@ internal sealed class PolicyShowCommand()
     );
     private readonly Option<string?> _rules = Inputs.Optional(
         "--rules-out FILE",
-        "Also write its rules to a file, one a line, to be changed and given to --rules"
+        "Also write the rules to a file, one a line, to be changed and given to --rules"
     );
 
     protected override Task<Report> RunAsync(Invocation run)

@@ -19,7 +19,7 @@ internal sealed class PolicyTestCommand()
 {
     private readonly Argument<string> _policy = Inputs.Argument(
         "POLICY",
-        "A policy's document, what 'key show --json' answered, or a file of rules as --rules takes it"
+        "A policy's document, what 'key show --json' answered, or a file of rules as --rules takes"
     );
     private readonly Argument<string> _subject = Inputs.Argument(
         "FILE",
@@ -29,7 +29,7 @@ internal sealed class PolicyTestCommand()
         "The account that would sign; a request names its own [default: the chain's first, such as m/44'/60'/0'/0/0]"
     );
     private readonly Option<string?> _algorithm = Inputs
-        .Optional("--algorithm", "Whose transaction it is [default: what the file tells]")
+        .Optional("--algorithm", "Whose transaction this is [default: what the file tells]")
         .Among([.. AnyTransactionFile.Algorithms.Select(algorithm => algorithm.Name())]);
     private readonly SolanaOptions _solana = new();
     private readonly Option<string?> _account = AccountKeyInput.Option("PSBTs are read with it");
@@ -47,7 +47,7 @@ internal sealed class PolicyTestCommand()
     private readonly Option<string?> _caller = Inputs.Optional("--caller NAME", "Name of a client who calls without people");
     private readonly Option<string[]> _screeners = Inputs.Optional<string[]>(
         "--cleared-by NAME",
-        "Name of a screener who has cleared it; may be given again",
+        "Name of a screener who has cleared the transaction; may be given again",
         []
     );
     private readonly Option<TimeSpan?> _waited = Inputs.Span("--waited", "How long the approved request has waited");

@@ -6,7 +6,7 @@ namespace VaultGrid.Cli.Requests;
 internal static class AdminsInForce
 {
     public static Option<string?> Option() =>
-        Inputs.Optional("--admins FILE", "The administrators' policy in force (else its hash is asked of the grid)");
+        Inputs.Optional("--admins FILE", "The administrators' policy in force (else the hash is asked of the grid)");
 
     /// <summary>From the option, else from the first of the acting clusters that the caller sees.</summary>
     public static async Task<Hash256> HashAsync(Invocation run, Option<string?> option, params IReadOnlyList<ClusterId> clusters)

@@ -9,7 +9,7 @@ internal sealed class ChangeRootCommand : LeafCommand
     private readonly Option<string> _inForce = Inputs.Required("--admins FILE", "The administrators' policy in force");
     private readonly Option<int?> _number = Inputs.Optional<int?>(
         "--number N",
-        "Which Root of the bundle, for a cluster that has missed one [default: the newest]"
+        "Which Root of the bundle, for a cluster that has missed a rotation [default: the newest]"
     );
     private readonly RequestOptions _request = new();
 

@@ -11,7 +11,7 @@ internal sealed class ClearAlarmsCommand()
     private readonly Argument<NodeId> _node = Inputs.NodeArgument();
     private readonly Option<Hash256?> _key = Inputs.Hash(
         "--key-hash",
-        "The key's hash, as the node's status tells it with the alarm (else that of its only alarm about these nodes)"
+        "The key's hash, as the node's status tells with the alarm (else that of the node's only alarm about these nodes)"
     );
     private readonly Option<string> _about = Inputs.Required("--about LIST", "The nodes that the alarm is about, such as 2/1");
     private readonly Option<Hash256?> _state = Inputs.Hash("--alarms", "Hash of the alarms that the node has (else asked of the grid)");

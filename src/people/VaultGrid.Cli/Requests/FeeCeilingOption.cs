@@ -8,7 +8,7 @@ internal static class FeeCeilingOption
     public static Option<string?> Option() =>
         Inputs.Optional(
             "--fee-ceiling AMOUNT",
-            "Most that the chain may take in the end, such as 0.01: up to it 'sign --replace' speeds the payment up or cancels it without new approvals"
+            "Most that the chain may take in the end, such as 0.01: up to this amount 'sign --replace' speeds the payment up or cancels it without new approvals"
         );
 
     /// <summary>The amount in the coin's smallest unit.</summary>

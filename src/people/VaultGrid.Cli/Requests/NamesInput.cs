@@ -11,17 +11,17 @@ internal sealed class NamesInput : OptionGroup
 {
     private readonly Option<string?> _policy = Inputs.Optional(
         "--policy FILE",
-        "The policy in force: it names tokens, payees and people, and a new policy is compared with it"
+        "The policy in force: that policy names tokens, payees and people, and a new policy is compared with it"
     );
 
     private readonly Option<string?> _replaces = Inputs.Optional(
         "--replaces FILE",
-        "The membership record or the rights in force, to compare the new ones with"
+        "The membership record or the rights in force, to compare the new version with"
     );
 
     private readonly Option<string[]> _descriptors = Inputs.Repeated(
         "--descriptor FILE",
-        "What a contract's owner calls its functions (ERC-7730); the policy has the file's hash; may be given again"
+        "What a contract's owner calls the contract's functions (ERC-7730); the policy has the file's hash; may be given again"
     );
 
     private readonly Option<bool> _details = Inputs.Flag("--details", "Show the technical lines too [default: in a pipe]");

@@ -20,9 +20,9 @@ internal sealed class RequestExecuteCommand : LeafCommand
     public RequestExecuteCommand()
         : base(
             "execute",
-            "Have an approved request carried out: a file with its approvals, or a filed request by its id",
+            "Have an approved request carried out: a file with approvals, or a filed request by id",
             "vaultgrid request execute create.json --approval admin-1.approval --approval admin-2.approval"
-        ) => _input.File.Description = "The request, or the id of a filed one";
+        ) => _input.File.Description = "The request, or the id of a filed request";
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

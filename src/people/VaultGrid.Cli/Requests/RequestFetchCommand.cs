@@ -15,7 +15,7 @@ internal sealed class RequestFetchCommand : LeafCommand
     public RequestFetchCommand()
         : base(
             "fetch",
-            "Save a filed request for 'approve', and show what it asks",
+            "Save a filed request for 'approve', and show what the request asks",
             "vaultgrid request fetch 0b0e7c1e-6a0f-4f36-9d0c-6f1f1d1c2f10 --out request.json"
         ) => Omit(_request.Purpose, _request.Expires, _request.Authorities);
 

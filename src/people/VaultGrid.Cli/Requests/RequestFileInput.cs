@@ -8,7 +8,7 @@ internal sealed class RequestFileInput : OptionGroup
     public Argument<string> File { get; } = Inputs.Argument("FILE", "The request");
 
     public Option<string?> Document { get; } =
-        Inputs.Optional("--document FILE", "The document that the request names, if it isn't beside it");
+        Inputs.Optional("--document FILE", "The document that the request names, if the document isn't beside the request");
 
     public Option<string[]> Approvals { get; } = Inputs.Repeated("--approval FILE", "An approval; may be given again");
 

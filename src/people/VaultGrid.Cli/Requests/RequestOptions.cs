@@ -16,13 +16,14 @@ internal sealed class RequestOptions(string? usualPurpose = null) : OptionGroup
 {
     private static readonly TimeSpan DefaultLife = TimeSpan.FromHours(24);
 
-    public Option<string> Out { get; } = Inputs.Required("--out FILE", "Where the request goes; a document that it names goes beside it");
+    public Option<string> Out { get; } =
+        Inputs.Required("--out FILE", "Where the request goes; a document that the request names goes beside the request");
 
     public Option<string> Purpose { get; } =
-        Inputs.Required("--purpose TEXT", "What it is for, in your words").With(required: usualPurpose is null);
+        Inputs.Required("--purpose TEXT", "What the request is for, in your words").With(required: usualPurpose is null);
 
     public Option<TimeSpan?> Expires { get; } =
-        Inputs.Span("--expires", "How long it may be used, at most 7d [default: 24h, and as long as rules have a signature wait]");
+        Inputs.Span("--expires", "How long the request may be used, at most 7d [default: 24h, and as long as rules have a signature wait]");
 
     public Option<string?> Authorities { get; } =
         Inputs.Optional("--authorities FILE", "CA bundle whose Admin CA list number goes into the request (else the grid's)");

@@ -6,9 +6,9 @@ internal sealed class RequestShowCommand : LeafCommand
     private readonly NamesInput _names = new();
 
     public RequestShowCommand()
-        : base("show", "Show what a request asks, decoded here from its own bytes", "vaultgrid request show request.json")
+        : base("show", "Show what a request asks, decoded here from the request's own bytes", "vaultgrid request show request.json")
     {
-        _input.File.Description = "The request, or the id of a filed one";
+        _input.File.Description = "The request, or the id of a filed request";
         Omit(_input.Approvals);
     }
 

@@ -12,7 +12,7 @@ internal sealed class RequestSubmitCommand()
     private readonly RequestFileInput _input = new();
     private readonly Option<bool> _execute = Inputs.Flag(
         "--execute-when-approved",
-        "Have the grid execute it once it has its approvals; takes the right to execute"
+        "Have the grid execute the request once it has enough approvals; takes the right to execute"
     );
     private readonly Option<string[]> _rejections = Inputs.Repeated("--rejection FILE", "A rejection; may be given again");
 

@@ -18,7 +18,7 @@ internal sealed class SignEthereumCommand()
     private readonly Option<string?> _ceiling = FeeCeilingOption.Option();
     private readonly Option<string?> _payeePath = Inputs.Optional(
         "--payee-path PATH",
-        "Where it pays an address of the same key: that address's path, for a permit with a path behind 'to'"
+        "Where the transaction pays an address of the same key: that address's path, for a permit with a path behind 'to'"
     );
 
     protected override Task<SubjectInput> ReadAsync(Invocation run, ClusterId cluster, KeyId key, DerivationPath path)

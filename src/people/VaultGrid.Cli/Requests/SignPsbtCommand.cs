@@ -6,7 +6,7 @@ internal sealed class SignPsbtCommand : SignRequestCommand
 {
     private readonly Option<string> _psbt = Inputs.Required(
         "--psbt FILE",
-        "The PSBT, version 0 or 2, binary, Base64 or hex, or a node's answer with it"
+        "The PSBT, version 0 or 2, binary, Base64 or hex, or a node's answer with the PSBT"
     );
     private readonly Option<string?> _ceiling = FeeCeilingOption.Option();
     private readonly Option<string?> _account = AccountKeyInput.RequestOption();

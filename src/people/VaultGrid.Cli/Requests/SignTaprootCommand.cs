@@ -6,7 +6,7 @@ namespace VaultGrid.Cli.Requests;
 internal sealed class SignTaprootCommand()
     : SignRequestCommand(
         "sign-taproot",
-        "Write a request to spend a taproot output (bc1p…) of a cluster's key; its policy has to allow taproot",
+        "Write a request to spend a taproot output (bc1p…) of a cluster's key; the key's policy has to allow taproot",
         "vaultgrid request new sign-taproot --cluster 1 --key treasury --path \"m/86'/0'/0'/0/0\" --digest 0x4f1c… --tweak key --purpose 'withdrawal 17' --out request.json"
     )
 {

@@ -9,7 +9,7 @@ internal sealed class SignTypedDataCommand()
 {
     private readonly Option<string> _data = Inputs.Required(
         "--data FILE",
-        "The typed data as JSON, as wallets and eth_signTypedData_v4 take it"
+        "The typed data as JSON, as wallets and eth_signTypedData_v4 take"
     );
 
     protected override Task<SubjectInput> ReadAsync(Invocation run, ClusterId cluster, KeyId key, DerivationPath path)

@@ -9,7 +9,7 @@ internal sealed class SiteAdminsOption : OptionGroup
     public Option<string[]> Option { get; } =
         Inputs.Optional<string[]>(
             "--cluster-admins CLUSTER=FILE",
-            "The administrators' policy in force at another site, or its hash [default: from the pins and the grid]"
+            "The administrators' policy in force at another site, or that policy's hash [default: from the pins and the grid]"
         );
 
     /// <summary>A request under each of its clusters' own administrators, and those of their policies that are at hand.</summary>

@@ -11,7 +11,7 @@ internal sealed class SolanaOptions : OptionGroup
     );
     private readonly Option<string?> _blockhash = Inputs.Optional(
         "--nonce-blockhash HASH",
-        "Solana: the blockhash from which the durable nonce was made, so that transactions of that nonce count as one payment"
+        "Solana: the blockhash from which the durable nonce was made, so that transactions of that nonce count as the same payment"
     );
 
     /// <summary>A document with what was given.</summary>

@@ -9,7 +9,7 @@ internal sealed class TextInput : OptionGroup
     private readonly Option<string?> _text = Inputs.Optional("--message TEXT", "The text");
     private readonly Option<string?> _file = Inputs.Optional(
         "--in FILE",
-        "A file with the text; every byte of it is signed, a last line end too"
+        "A file with the text; every byte of the file is signed, a last line end too"
     );
 
     public byte[] Read(Invocation run) =>

@@ -10,7 +10,7 @@ namespace VaultGrid.Cli.Routine;
 internal sealed class CaRoutineCommand()
     : LeafCommand(
         "routine",
-        "The quarterly visit: sign new revocation lists, renew the certificates that are due, and write one parcel for 'grid routine'",
+        "The quarterly visit: sign new revocation lists, renew the certificates that are due, and write a parcel for 'grid routine'",
         "vaultgrid ca routine ca --out parcel.pem --passphrase-file ca.pass"
     )
 {
@@ -22,7 +22,7 @@ internal sealed class CaRoutineCommand()
     );
     private readonly Option<string[]> _lapse = Inputs.Repeated(
         "--lapse WHO",
-        "Never renew the certificates of this identity, or the one with this serial number; remembered"
+        "Never renew the certificates of this identity, or the certificate with this serial number; remembered"
     );
     private readonly Option<bool> _expired = Inputs.Flag("--renew-expired", "Also renew the certificates that have expired");
     private readonly Option<bool> _dryRun = Inputs.Flag("--dry-run", "Show what would be renewed, and change nothing");

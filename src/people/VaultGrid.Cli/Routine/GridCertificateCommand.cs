@@ -9,7 +9,7 @@ namespace VaultGrid.Cli.Routine;
 internal sealed class GridCertificateCommand()
     : LeafCommand(
         "certificate",
-        "Replace a certificate's file by its renewal from the grid, if there is one",
+        "Replace a certificate's file by its renewal from the grid, if there is any",
         "vaultgrid grid certificate --client-cert admin-1.pem --client-key admin-1.key"
     )
 {
@@ -21,7 +21,7 @@ internal sealed class GridCertificateCommand()
 
     private readonly Option<bool> _delivered = Inputs.Flag(
         "--delivered",
-        "Tell the grid that the holders of these files have them, so that it no longer announces their old certificates"
+        "Tell the grid that the holders of these files have them, so that the grid no longer announces their old certificates"
     );
 
     protected override async Task<Report> RunAsync(Invocation run)

@@ -8,7 +8,7 @@ namespace VaultGrid.Cli.Routine;
 internal sealed class GridRoutineCommand()
     : LeafCommand(
         "routine",
-        "Bring the parcel of 'ca routine' to the grid: publish its lists, install renewed certificates, and show what expires next",
+        "Bring the parcel of 'ca routine' to the grid: publish the lists, install renewed certificates, and show what expires next",
         "vaultgrid grid routine parcel.pem"
     )
 {

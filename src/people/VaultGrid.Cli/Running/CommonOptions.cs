@@ -3,7 +3,7 @@ namespace VaultGrid.Cli.Running;
 /// <summary>Options that every command has.</summary>
 internal static class CommonOptions
 {
-    public static readonly Option<bool> Json = new("--json") { Description = "Print one JSON document on stdout", Recursive = true };
+    public static readonly Option<bool> Json = new("--json") { Description = "Print a single JSON document on stdout", Recursive = true };
 
     public static readonly Option<string?> Grid = new("--grid")
     {
@@ -35,7 +35,7 @@ internal static class CommonOptions
 
     public static readonly Option<string?> ClientKey = new("--client-key")
     {
-        Description = "Its private key: a file, which may be the same, or a PKCS#11 URI (else VAULTGRID_CLIENT_KEY)",
+        Description = "That certificate's private key: a file, which may be the same, or a PKCS#11 URI (else VAULTGRID_CLIENT_KEY)",
         HelpName = "FILE",
         Recursive = true,
     };

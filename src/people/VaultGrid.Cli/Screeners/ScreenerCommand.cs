@@ -16,7 +16,7 @@ internal sealed class ScreenerCommand()
     );
     private readonly Option<string[]> _lists = Inputs.Required<string[]>(
         "--list FILE",
-        "OFAC's XML or CSV, or any text with addresses; repeat it for more. A file is read again when it changes"
+        "OFAC's XML or CSV, or any text with addresses; repeat for more. A file is read again when it changes"
     );
     private readonly Option<TimeSpan?> _maxAge = Inputs.Span("--max-age", "Clear nothing on a file that is older [default: 7d]");
     private readonly Option<string?> _state = Inputs.Optional(

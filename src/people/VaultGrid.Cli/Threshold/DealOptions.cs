@@ -12,7 +12,7 @@ internal sealed class DealOptions : OptionGroup
     private readonly Option<int> _modulus = Inputs.Optional("--modulus BITS", "Bits of the Paillier modulus: 3072 or 4096", 3072);
     private readonly Option<bool> _short = Inputs.Flag(
         "--unsafe-modulus-2048",
-        "A modulus of 2048 bits, for trying out the ceremony: no enclave takes it"
+        "A modulus of 2048 bits, for trying out the ceremony: no enclave takes such a modulus"
     );
 
     public PaillierModulusSize Modulus(Invocation run) =>

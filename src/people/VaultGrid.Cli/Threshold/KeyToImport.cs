@@ -13,23 +13,23 @@ internal sealed class KeyToImport : OptionGroup
 
     private readonly Option<string?> _key = Inputs.Optional(
         "--import-key FILE",
-        "Shard this private key instead of drawing one: 32 raw bytes, 64 hex digits, PEM, DER or PKCS#12"
+        "Shard this private key instead of drawing a key: 32 raw bytes, 64 hex digits, PEM, DER or PKCS#12"
     );
     private readonly Option<string?> _mnemonic = Inputs.Optional(
         "--import-mnemonic FILE",
         "Shard an account of the wallet with these English BIP-39 words; - asks for them and their passphrase"
     );
     private readonly Option<DerivationPath?> _account = Inputs.Path(
-        "That account's path in the wallet; it becomes the key's m [default: m/44'/60'/0']",
+        "That account's path in the wallet; the account becomes the key's m [default: m/44'/60'/0']",
         "--import-path"
     );
     private readonly Option<string?> _passphrase = Inputs.Optional(
         "--import-passphrase-file FILE",
-        "File with the key's passphrase, if it is encrypted (else asked for), or with the mnemonic's (else it has none)"
+        "File with the key's passphrase, if the key is encrypted (else asked for), or with the mnemonic's (else the mnemonic has none)"
     );
     private readonly Option<Hash256?> _chainCode = Inputs.Hash(
         "--chain-code",
-        "BIP-32 chain code of the key that is imported [default: a random one]"
+        "BIP-32 chain code of the key that is imported [default: a random code]"
     );
 
     /// <summary>Says where the whole key remains after the deal, and what to do about it; null where none is imported.</summary>

@@ -16,7 +16,7 @@ internal sealed class SessionShowCommand()
 {
     private readonly Argument<Hash256> _session = new("SESSION")
     {
-        Description = "The session's id, as a signature names it",
+        Description = "The session's id, as a signature names the session",
         CustomParser = result => Hash256.TryParse(result.Tokens[0].Value, out var id) ? id : Wrong(result),
     };
 

@@ -29,7 +29,7 @@ internal sealed class WrapKeyCommand()
 
     private readonly Option<string?> _challenge = Inputs.Optional(
         "--challenge TEXT",
-        "A text that the dealer chose just now: a TEE's evidence is made over it"
+        "A text that the dealer chose just now: a TEE's evidence is made over this text"
     );
 
     protected override async Task<Report> RunAsync(Invocation run)

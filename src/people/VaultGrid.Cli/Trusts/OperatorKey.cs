@@ -11,7 +11,10 @@ namespace VaultGrid.Cli.Trusts;
 internal sealed class OperatorKey : OptionGroup
 {
     private readonly Option<string> _certificate = Inputs.Required("--operator-cert FILE", "Your Trust operator's certificate");
-    private readonly Option<string?> _key = Inputs.Optional("--operator-key FILE", "Its private key: a file or a PKCS#11 URI");
+    private readonly Option<string?> _key = Inputs.Optional(
+        "--operator-key FILE",
+        "That certificate's private key: a file or a PKCS#11 URI"
+    );
     private readonly Option<string?> _passphrase = Inputs.Optional(
         "--operator-passphrase-file FILE",
         "File with that key's passphrase (else asked for)"
@@ -20,7 +23,10 @@ internal sealed class OperatorKey : OptionGroup
         "--signature FILE",
         "A signature made with openssl or a token, instead of a key"
     );
-    private readonly Option<string?> _domain = Inputs.Optional("--domain ID|FILE", "Your own Domain, which holds the key: its id or file");
+    private readonly Option<string?> _domain = Inputs.Optional(
+        "--domain ID|FILE",
+        "Your own Domain, which holds the key: the Domain's id or file"
+    );
 
     /// <summary>Ends the command where not exactly one source is named.</summary>
     public void Check(Invocation run)

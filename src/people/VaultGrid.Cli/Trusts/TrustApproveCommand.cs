@@ -12,7 +12,7 @@ internal sealed class TrustApproveCommand()
 {
     private readonly Argument<string> _request = Inputs.Argument(
         "REQUEST",
-        "The administrators' request ('request new bootstrap-trust'), its Trust beside it"
+        "The administrators' request ('request new bootstrap-trust'), with the Trust beside it"
     );
     private readonly Option<string[]> _approvals = Inputs.Required<string[]>(
         "--approval FILE",

@@ -6,7 +6,7 @@ namespace VaultGrid.Cli.Trusts;
 internal sealed class TrustChainCommand()
     : LeafCommand(
         "chain",
-        "Show a lineage: its newest Trust, its nodes, and how many Domains wait to be re-wrapped",
+        "Show a lineage: the newest Trust, the nodes, and how many Domains wait to be re-wrapped",
         "vaultgrid trust chain 3f0c…"
     )
 {

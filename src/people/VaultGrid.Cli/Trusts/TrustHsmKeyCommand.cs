@@ -10,12 +10,12 @@ namespace VaultGrid.Cli.Trusts;
 internal sealed class TrustHsmKeyCommand()
     : LeafCommand(
         "hsm-key",
-        "Have a node join a lineage: it makes its wrap key, once, and shows its public keys",
+        "Have a node join a lineage: the node makes a wrap key, once, and shows the public keys",
         "vaultgrid trust hsm-key 1/1 --chain 3f0c… --out hsm-1-1.json"
     )
 {
     private readonly Argument<NodeId> _node = Inputs.NodeArgument();
-    private readonly Option<TrustId?> _chain = Inputs.Chain("Id of the lineage; without it a new one is drawn and shown");
+    private readonly Option<TrustId?> _chain = Inputs.Chain("Id of the lineage; without this option a new id is drawn and shown");
     private readonly Option<string> _kind = Inputs.Optional("--kind", "Kind of the wrap key", "p256").Among("p256", "rsa3072");
     private readonly Option<string> _out = Inputs.Required("--out FILE", "Where the node's public keys go");
 

@@ -8,10 +8,9 @@ namespace VaultGrid.Cli.Trusts;
 /// </summary>
 internal sealed class TrustInput : OptionGroup
 {
-    public Argument<string> Argument { get; } = Inputs.Argument("TRUST", "File of the Trust, or its hash (0x…): then the grid's");
+    public Argument<string> Argument { get; } = Inputs.Argument("TRUST", "File of the Trust, or the Trust's hash (0x…): then the grid's");
 
-    public Option<string?> After { get; } =
-        Inputs.Optional("--after FILE", "File of the Trust before it (else the grid's), for what is new");
+    public Option<string?> After { get; } = Inputs.Optional("--after FILE", "File of the Trust before (else the grid's), for what is new");
 
     public Option<string?> Authorities { get; } =
         Inputs.Optional("--authorities FILE", "Your CA bundle (else --grid-authorities): what certificates are verified by");

@@ -8,7 +8,7 @@ namespace VaultGrid.Cli.Trusts;
 internal sealed class TrustListCommand()
     : LeafCommand(
         "list",
-        "List Trusts by page, newest first: unsigned ones, signed ones, a Trust operator's own",
+        "List Trusts by page, newest first: unsigned Trusts, signed Trusts, a Trust operator's own",
         "vaultgrid trust list --state unsigned --operator 3"
     )
 {

@@ -25,7 +25,7 @@ internal sealed class TrustNewCommand()
     );
     private readonly Option<string?> _after = Inputs.Optional(
         "--after FILE",
-        "File of the Trust that it follows; without it, it begins a lineage"
+        "File of the Trust that the new Trust follows; without this option, the Trust begins a lineage"
     );
     private readonly Option<string> _out = Inputs.Required("--out FILE", "Where the unsigned Trust goes");
 

@@ -14,7 +14,7 @@ internal sealed class TrustRetireCommand()
 {
     private readonly Argument<TrustId> _chain = Inputs.ChainArgument();
     private readonly Argument<NodeId> _node = Inputs.NodeArgument();
-    private readonly Option<string?> _out = Inputs.Optional("--out FILE", "Where its signed statement goes");
+    private readonly Option<string?> _out = Inputs.Optional("--out FILE", "Where the node's signed statement goes");
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

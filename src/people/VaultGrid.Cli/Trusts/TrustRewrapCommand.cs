@@ -6,14 +6,14 @@ namespace VaultGrid.Cli.Trusts;
 internal sealed class TrustRewrapCommand()
     : LeafCommand(
         "rewrap",
-        "Show how far the Domains of a lineage are on their way under its newest Trust",
+        "Show how far the Domains of a lineage are on their way under the newest Trust",
         "vaultgrid trust rewrap 3f0c…\nvaultgrid trust rewrap 3f0c… --start"
     )
 {
     private readonly Argument<TrustId> _chain = Inputs.ChainArgument();
     private readonly Option<bool> _start = Inputs.Flag(
         "--start",
-        "Start it, or go on at once where it waits; a sealed Trust starts it by itself"
+        "Start re-wrapping, or go on at once where the work waits; a sealed Trust starts the work by itself"
     );
 
     protected override async Task<Report> RunAsync(Invocation run)

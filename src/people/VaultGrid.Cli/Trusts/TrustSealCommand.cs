@@ -7,7 +7,7 @@ namespace VaultGrid.Cli.Trusts;
 internal sealed class TrustSealCommand : LeafCommand
 {
     private readonly TrustInput _trust = new();
-    private readonly Option<NodeId?> _node = Inputs.OptionalNode("Which node (else any that this Trust and the one before name)");
+    private readonly Option<NodeId?> _node = Inputs.OptionalNode("Which node (else any that this Trust and the Trust before name)");
 
     private readonly Option<string?> _out = Inputs.Optional("--out FILE", "Where the signed Trust goes");
 

@@ -5,7 +5,7 @@ internal sealed class TrustShowCommand : LeafCommand
     private readonly TrustInput _trust = new();
 
     public TrustShowCommand()
-        : base("show", "Show what a Trust says and who has signed it", "vaultgrid trust show trust.json") => Omit(_trust.Authorities);
+        : base("show", "Show what a Trust says and who has signed", "vaultgrid trust show trust.json") => Omit(_trust.Authorities);
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

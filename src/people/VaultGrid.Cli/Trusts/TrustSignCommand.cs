@@ -11,7 +11,7 @@ namespace VaultGrid.Cli.Trusts;
 internal sealed class TrustSignCommand()
     : LeafCommand(
         "sign",
-        "Sign a Trust as a Trust operator, after what it says was verified and shown",
+        "Sign a Trust as a Trust operator, after what the Trust says was verified and shown",
         "vaultgrid trust sign trust.json --operator-cert operator-1.pem --operator-key operator-1.key --out trust-signed.json\n"
             + "with openssl alone, HASH being 'trust show --json' without 0x (a PIV token: add -provider pkcs11 or -engine pkcs11):\n"
             + "  { printf 'VaultGrid/v1/trust\\0'; printf HASH | xxd -r -p; } | openssl dgst -sha256 -sign operator-1.key -out operator-1.sig\n"

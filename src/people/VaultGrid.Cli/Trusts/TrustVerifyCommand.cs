@@ -12,7 +12,7 @@ internal sealed class TrustVerifyCommand : LeafCommand
     public TrustVerifyCommand()
         : base(
             "verify",
-            "Verify all signatures of a Trust and of the lineage before it, by your own copy of the root",
+            "Verify all signatures of a Trust and of the lineage before, by your own copy of the root",
             "vaultgrid trust verify trust-2.json --before trust-1.json --authorities authorities.pem"
         ) => Omit(_trust.After);
 
@@ -39,7 +39,7 @@ internal sealed class ChainInput : OptionGroup
 {
     private readonly Option<string[]> _before = Inputs.Repeated(
         "--before FILE",
-        "Files of the Trusts before it, from the first (else the grid's); may be given again"
+        "Files of the Trusts before, from the first (else the grid's); may be given again"
     );
     private readonly Option<string[]> _admins = Inputs.Repeated(
         "--admins FILE",

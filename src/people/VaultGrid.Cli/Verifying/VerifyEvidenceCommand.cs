@@ -34,7 +34,7 @@ internal sealed class VerifyEvidenceCommand()
     };
     private readonly Option<string?> _quote = Inputs.Optional(
         "--tpm-quote FILE",
-        "With Azure's report: a quote of its vTPM, as 'tpm2_quote --message' writes it"
+        "With Azure's report: a quote of the vTPM, as 'tpm2_quote --message' writes"
     );
     private readonly Option<string?> _quoteSignature = Inputs.Optional(
         "--tpm-signature FILE",

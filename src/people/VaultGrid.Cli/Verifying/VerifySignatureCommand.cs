@@ -15,9 +15,9 @@ internal sealed class VerifySignatureCommand()
         "FILE",
         "The JSON of 'sign', 'key sign', 'key audit', 'request execute' or 'request status'"
     );
-    private readonly Option<string?> _request = Inputs.Optional("--request FILE", "The request that it answers");
-    private readonly Option<string?> _xpub = AccountKeyInput.Option("the signer must be below it");
-    private readonly Option<DerivationPath?> _xpubPath = Inputs.Path("Path of --xpub [default: that of its origin]", "--xpub-path");
+    private readonly Option<string?> _request = Inputs.Optional("--request FILE", "The request that the signature answers");
+    private readonly Option<string?> _xpub = AccountKeyInput.Option("the signer must be below this key");
+    private readonly Option<DerivationPath?> _xpubPath = Inputs.Path("Path of --xpub [default: that of the xpub's origin]", "--xpub-path");
 
     protected override Task<Report> RunAsync(Invocation run)
     {

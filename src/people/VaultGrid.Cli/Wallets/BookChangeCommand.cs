@@ -20,7 +20,7 @@ internal sealed class BookChangeCommand : LeafCommand
     private readonly Argument<string> _payee = Inputs.Argument("PAYEE", "The payee's name or address");
     private readonly Option<string?> _name = Inputs.Optional(
         "--name NAME",
-        "What --to calls it: up to 24 lower-case letters, digits and hyphens"
+        "What --to calls the payee: up to 24 lower-case letters, digits and hyphens"
     );
     private readonly RequestOptions _request = new();
     private readonly bool _adds;

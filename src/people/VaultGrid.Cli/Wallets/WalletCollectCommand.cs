@@ -26,12 +26,12 @@ internal sealed class WalletCollectCommand()
 
     private readonly Option<string[]> _thresholds = Inputs.Repeated(
         "--threshold AMOUNT",
-        "The least amount that is swept, such as '100 USDC'; a token without one stays; may be given again"
+        "The least amount that is swept, such as '100 USDC'; a token without a threshold stays; may be given again"
     );
 
     private readonly Option<int?> _feeMultiple = Inputs.Optional<int?>(
         "--fee-multiple N",
-        "Sweep the coin only where it is at least this many times its fee [default: 10]"
+        "Sweep the coin only where the amount is at least this many times the fee [default: 10]"
     );
 
     private readonly Option<bool> _retry = Inputs.Flag("--retry", "Try failed sweeps again, each with one more top-up");

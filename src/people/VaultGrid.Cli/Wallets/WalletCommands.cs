@@ -15,7 +15,7 @@ internal static class WalletCommands
             new WalletWatchCommand(),
             new WalletSendCommand(
                 "send",
-                "Pay: builds the transaction, files its request, waits for approvals and until it is final",
+                "Pay: builds the transaction, files the request, waits for approvals and until the payment is final",
                 "vaultgrid wallet send treasury --to acme --amount 1.5 --asset USDC --id invoice-17",
                 sweeps: false
             ),
@@ -33,7 +33,7 @@ internal static class WalletCommands
             new WalletSubmitCommand(),
             new WalletReplaceCommand(
                 "speed-up",
-                "Replace a payment by the same with a higher fee; within its ceiling nobody approves again",
+                "Replace a payment by the same with a higher fee; within the ceiling nobody approves again",
                 cancels: false
             ),
             new WalletReplaceCommand(

@@ -14,7 +14,7 @@ internal sealed class WalletOpenCommand()
     private readonly Argument<string> _account = WalletCommands.Account();
     private readonly Option<string> _chain = Inputs.Required(
         "--chain CHAIN",
-        "The chain, by its name in 'wallet list' or as eip155:1, bitcoin:mainnet"
+        "The chain, by the name in 'wallet list' or as eip155:1, bitcoin:mainnet"
     );
     private readonly Option<ClusterId> _cluster = Inputs.Cluster().With(required: false);
     private readonly Option<string?> _key = Inputs.Optional("--key KEY", "Name of the key in that cluster");
@@ -24,12 +24,12 @@ internal sealed class WalletOpenCommand()
 
     private readonly Option<string?> _own = Inputs.Optional(
         "--own-key PUBLIC",
-        "Instead of --key, one that you hold: its Ethereum address, or its Bitcoin account's xpub, descriptor or export file"
+        "Instead of --key, a key that you hold: the Ethereum address, or the Bitcoin account's xpub, descriptor or export file"
     );
 
     private readonly Option<string?> _fingerprint = Inputs.Optional(
         "--fingerprint HEX",
-        "The master key's fingerprint, where --own-key lacks it: hardware signers find their inputs by it"
+        "The master key's fingerprint, where --own-key lacks the fingerprint: hardware signers find their inputs by it"
     );
 
     private readonly Option<bool> _elsewhere = Inputs.Flag(

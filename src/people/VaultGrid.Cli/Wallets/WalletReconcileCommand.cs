@@ -6,7 +6,7 @@ internal sealed class WalletReconcileCommand()
     : LeafCommand("reconcile", "Compare an account's books with the chain at a final block", "vaultgrid wallet reconcile treasury")
 {
     private readonly Argument<string> _account = WalletCommands.Account();
-    private readonly Option<bool> _noWait = Inputs.Flag("--no-wait", "Only begin it; 'wallet reconciliations' shows its end");
+    private readonly Option<bool> _noWait = Inputs.Flag("--no-wait", "Only begin; 'wallet reconciliations' shows the end");
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

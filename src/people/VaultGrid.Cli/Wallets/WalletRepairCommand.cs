@@ -16,7 +16,7 @@ internal sealed class WalletRepairCommand()
 
     private readonly Argument<string?> _account = Inputs.Argument<string?>(
         "ACCOUNT",
-        "The account whose final payments are compared with the chain; without it, the database is compared with the nodes' ledgers",
+        "The account whose final payments are compared with the chain; without an account, the database is compared with the nodes' ledgers",
         ArgumentArity.ZeroOrOne
     );
     private readonly Option<bool> _accept = Inputs.Flag(

@@ -8,9 +8,12 @@ internal sealed class WalletReplaceCommand : LeafCommand
     private readonly Argument<string> _id = WalletCommands.Payment();
     private readonly Option<string?> _ceiling = Inputs.Optional(
         "--fee-ceiling AMOUNT",
-        "A higher ceiling, in the chain's coin; administrators approve it"
+        "A higher ceiling, in the chain's coin; administrators approve the new ceiling"
     );
-    private readonly Option<bool> _freeId = Inputs.Flag("--free-id", "Only drop it if it is not signed, and let its id be ordered again");
+    private readonly Option<bool> _freeId = Inputs.Flag(
+        "--free-id",
+        "Only drop the payment if it is not signed, and let the id be ordered again"
+    );
     private readonly Option<bool> _giveUp = Inputs.Flag("--give-up", "Stop following a payment whose state is 'unknown', paid or not");
     private readonly PaymentFollowing _following = new(PaymentStates.Final);
     private readonly bool _cancels;

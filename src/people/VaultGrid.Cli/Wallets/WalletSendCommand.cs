@@ -17,31 +17,34 @@ internal sealed class WalletSendCommand : LeafCommand
     private readonly Option<string?> _data = Inputs.Optional("--data HEX", "Call data for the contract at --to");
     private readonly Option<string?> _id = Inputs.Optional(
         "--id ID",
-        "Your name for the payment; the same id is never paid twice [default: a new one]"
+        "Your name for the payment; the same id is never paid twice [default: a new id]"
     );
-    private readonly Option<string?> _purpose = Inputs.Optional("--purpose TEXT", "What it is for; approvers and the statement show it");
+    private readonly Option<string?> _purpose = Inputs.Optional(
+        "--purpose TEXT",
+        "What the payment is for; approvers and the statement show this text"
+    );
     private readonly Option<string?> _ceiling = Inputs.Optional(
         "--fee-ceiling AMOUNT",
-        "Most that the chain may take, speeding up included, in its coin [default: four times the fee]"
+        "Most that the chain may take, speeding up included, in the chain's coin [default: four times the fee]"
     );
     private readonly Option<bool> _raiseFees = Inputs.Flag(
         "--raise-fees",
-        "Have the wallet speed it up by itself while it offers too little, below the fee ceiling"
+        "Have the wallet speed the payment up by itself while it offers too little, below the fee ceiling"
     );
     private readonly GapOption _gaps = new();
     private readonly Option<bool> _keepPlace = Inputs.Flag(
         "--keep-place",
-        "Take a nonce now, so that own calls wait behind it; needed for approvers and enclaves on 0.3.0"
+        "Take a nonce now, so that own calls wait behind this payment; needed for approvers and enclaves on 0.3.0"
     );
     private readonly Option<TimeSpan?> _expires = Inputs.Span(
         "--expires",
-        "When it is dropped unless it is signed, at most 7d [default: 24h, and as long as rules have a signature wait]"
+        "When the payment is dropped unless it is signed, at most 7d [default: 24h, and as long as rules have a signature wait]"
     );
     private readonly Option<bool> _unlisted = Inputs.Flag(
         "--unlisted",
         "Pay an address that the address book lacks, where the key's rules allow that"
     );
-    private readonly Option<bool> _dryRun = Inputs.Flag("--dry-run", "Build and explain it, and order nothing");
+    private readonly Option<bool> _dryRun = Inputs.Flag("--dry-run", "Build and explain the payment, and order nothing");
     private readonly PaymentFollowing _following = new(PaymentStates.Final);
     private readonly bool _sweeps;
 

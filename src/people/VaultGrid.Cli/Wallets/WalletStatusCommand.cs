@@ -5,7 +5,7 @@ namespace VaultGrid.Cli.Wallets;
 internal sealed class WalletStatusCommand()
     : LeafCommand(
         "status",
-        "Show where a payment stands, or wait for it; without arguments, show whether accounts wait, and why",
+        "Show where a payment stands, or wait for the payment; without arguments, show whether accounts wait, and why",
         "vaultgrid wallet status treasury invoice-17 --wait final"
     )
 {

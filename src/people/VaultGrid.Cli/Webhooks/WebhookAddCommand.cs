@@ -6,7 +6,7 @@ namespace VaultGrid.Cli.Webhooks;
 internal sealed class WebhookAddCommand()
     : LeafCommand(
         "add",
-        "Add a webhook for the events that you may see, and show its secret",
+        "Add a webhook for the events that you may see, and show the webhook's secret",
         "vaultgrid webhook add ledger --url https://backend.example/events --type deposit.final,payment"
     )
 {

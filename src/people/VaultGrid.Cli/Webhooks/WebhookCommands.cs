@@ -12,7 +12,7 @@ internal static class WebhookCommands
             new WebhookTriesCommand(),
             new WebhookResendCommand(),
             new WebhookRotateCommand(),
-            new WebhookChangeCommand("enable", "Let a disabled webhook go on where it stopped", (webhooks, name, cancel) =>
+            new WebhookChangeCommand("enable", "Let a disabled webhook go on where deliveries stopped", (webhooks, name, cancel) =>
                 webhooks.EnableAsync(name, cancel)
             ),
             new WebhookChangeCommand("remove", "Remove a webhook with its pending deliveries", (webhooks, name, cancel) =>

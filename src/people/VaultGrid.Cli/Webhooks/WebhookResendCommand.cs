@@ -3,10 +3,10 @@ using VaultGrid.Client;
 namespace VaultGrid.Cli.Webhooks;
 
 internal sealed class WebhookResendCommand()
-    : LeafCommand("resend", "Deliver the events that were given up again, or one event", "vaultgrid webhook resend ledger")
+    : LeafCommand("resend", "Deliver the events that were given up again, or a single event", "vaultgrid webhook resend ledger")
 {
     private readonly Argument<string> _name = WebhookCommands.Name();
-    private readonly Option<string?> _event = Inputs.Optional("--event ID", "Only this event, whether it arrived or not");
+    private readonly Option<string?> _event = Inputs.Optional("--event ID", "Only this event, whether the event arrived or not");
 
     protected override async Task<Report> RunAsync(Invocation run) =>
         WebhookText.Report(

@@ -3,7 +3,7 @@ using VaultGrid.Client;
 namespace VaultGrid.Cli.Webhooks;
 
 internal sealed class WebhookRotateCommand()
-    : LeafCommand("rotate", "Give a webhook a new secret, and show it", "vaultgrid webhook rotate ledger --overlap 2h")
+    : LeafCommand("rotate", "Give a webhook a new secret, and show the secret", "vaultgrid webhook rotate ledger --overlap 2h")
 {
     private readonly Argument<string> _name = WebhookCommands.Name();
     private readonly Option<TimeSpan?> _overlap = Inputs.Span(

@@ -4,7 +4,7 @@ using VaultGrid.Client.Json;
 namespace VaultGrid.Cli.Webhooks;
 
 internal sealed class WebhookTestCommand()
-    : LeafCommand("test", "Post a signed test event to a webhook; exit code 1 if it doesn't arrive", "vaultgrid webhook test ledger")
+    : LeafCommand("test", "Post a signed test event to a webhook; exit code 1 if the event doesn't arrive", "vaultgrid webhook test ledger")
 {
     private readonly Argument<string> _name = WebhookCommands.Name();
 

@@ -1,6 +1,6 @@
 namespace VaultGrid.Pkcs11;
 
-/// <summary>CK_SLOT_ID. Curves that break some clients have tokens of their own (docs/pkcs11.md, "Tokens").</summary>
+/// <summary>CK_SLOT_ID. Curves that break some clients have tokens of their own (docs/more/agent.md, "Tokens").</summary>
 public enum Slot : ulong
 {
     /// <summary>The token <c>vaultgrid</c>: P-256 and RSA.</summary>

@@ -16,7 +16,7 @@ public static class WatchNodeCommand
         };
         var command = new Command(
             "watch-node",
-            "Serve the health and metrics of an isolated node on this machine (docs/operate/monitoring.md)."
+            "Serve the health and metrics of an isolated node on this machine (docs/reference/metrics.md)."
         )
         {
             report,

@@ -1,6 +1,6 @@
 namespace VaultGrid.Chain.Evm;
 
-/// <summary>What the blocks of a kind of chain mean, by its own source. The table in docs/build/chains.md has the same rows.</summary>
+/// <summary>What the blocks of a kind of chain mean, by its own source. docs/reference/chain-nodes.md has the same rows.</summary>
 /// <param name="Name">What the setting <see cref="ChainSettings.Profile"/> calls it.</param>
 /// <param name="Chains">The ids of the chains that have it without that setting.</param>
 public sealed record EvmProfile(string Name, IReadOnlyList<ulong> Chains)

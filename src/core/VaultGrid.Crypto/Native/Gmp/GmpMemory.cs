@@ -6,7 +6,7 @@ namespace VaultGrid.Crypto.Native;
 
 /// <summary>
 /// Gives GMP memory from the locked arena, so that limbs of secret numbers are locked, not dumped and wiped when freed.
-/// Temporaries below 64 KiB that GMP takes from the stack are outside of this (SECURITY.md).
+/// Temporaries below 64 KiB that GMP takes from the stack are outside of this (threat-model.md).
 /// </summary>
 internal static unsafe partial class GmpMemory
 {

@@ -6,7 +6,7 @@ namespace VaultGrid.Model.Rules;
 
 /// <summary>
 /// One rule of a policy, as people read it: <c>permit transfer of USDC to clients each 5000 USDC total 50000 USDC in 1d fee 0.01 ETH by
-/// payouts</c>. What it means alone; names are looked up by <see cref="PolicyRules"/>. docs/build/rules.md has the clauses.
+/// payouts</c>. What it means alone; names are looked up by <see cref="PolicyRules"/>. docs/reference/rule-files.md has the clauses.
 /// </summary>
 public sealed class PolicyRule : IEquatable<PolicyRule>
 {

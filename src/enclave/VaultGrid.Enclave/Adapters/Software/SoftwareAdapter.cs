@@ -4,7 +4,7 @@ namespace VaultGrid.Enclave;
 
 /// <summary>
 /// The adapter without hardware: the D key is made here and lies in the sealed store. Whoever is root on the host can read it from this
-/// process's memory (SECURITY.md).
+/// process's memory (threat-model.md).
 /// </summary>
 internal sealed class SoftwareAdapter(ISealingSecret secret) : IVaultAdapter
 {

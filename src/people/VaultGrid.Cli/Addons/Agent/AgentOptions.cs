@@ -11,7 +11,7 @@ internal sealed class AgentOptions : OptionGroup
 
     private readonly Option<string[]> _offers = Inputs.Optional<string[]>(
         "--offer [NAME=]KEY[@PAIR]",
-        "Offer only this key, under NAME if one is given; PAIR is a path, or the version of a Domain's master key; may be given again [default: all keys that the client may use]"
+        "Offer only this key, under NAME if a name is given; PAIR is a path, or the version of a Domain's master key; may be given again [default: all keys that the client may use]"
     );
     private readonly Option<string?> _certificates = Inputs.Optional(
         "--certificates DIR",
@@ -23,7 +23,7 @@ internal sealed class AgentOptions : OptionGroup
     );
     private readonly Option<TimeSpan?> _wait = Inputs.Span(
         "--wait",
-        "How long a call waits for its approval, at most 24h [default: it is refused at once, and repeated after the approval]"
+        "How long a call waits for approval, at most 24h [default: the call is refused at once, and repeated after the approval]"
     );
 
     public AgentSettings Settings(Invocation run, string state)

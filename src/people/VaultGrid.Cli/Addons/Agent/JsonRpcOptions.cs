@@ -15,15 +15,15 @@ internal sealed class JsonRpcOptions : FrontEndOptions
     private readonly Option<IPEndPoint?> _address = ListenOption.Create("--ethereum", "Serve Ethereum's JSON-RPC here");
     private readonly Option<string[]> _keys = Inputs.Optional<string[]>(
         "--key KEY[@PAIR]",
-        "An account of --ethereum: its key, and its path or master key's version unless that is the usual one; may be given again"
+        "An account of --ethereum: the key, and the path or master key's version unless that is the usual choice; may be given again"
     );
     private readonly Option<string?> _node = Inputs.Optional(
         "--chain-node URL",
-        $"The chain's node for --ethereum; one with an API key is better given in {NodeVariable}"
+        $"The chain's node for --ethereum; a URL with an API key is better given in {NodeVariable}"
     );
     private readonly Option<ulong?> _chain = Inputs.Optional<ulong?>(
         "--chain-id N",
-        "The only chain that --ethereum signs transactions for [default: the one that the blockchain node names at first contact]"
+        "The only chain that --ethereum signs transactions for [default: the chain that the blockchain node names at first contact]"
     );
     private readonly Option<string> _maxFee = DpkInputs.Ether(
         "--max-fee",

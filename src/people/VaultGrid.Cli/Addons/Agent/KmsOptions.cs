@@ -11,7 +11,7 @@ internal sealed class KmsOptions : FrontEndOptions
     private readonly Option<IPEndPoint?> _address = ListenOption.Create("--kms", "Serve the API of AWS KMS at this address");
     private readonly Option<string?> _accessKeys = Inputs.Optional(
         "--kms-access-keys FILE",
-        "Who may call it: lines of 'ID SECRET', or an AWS credentials file"
+        "Who may call the KMS API: lines of 'ID SECRET', or an AWS credentials file"
     );
 
     public override void AddTo(AgentHost host, AgentCore core, Invocation run)

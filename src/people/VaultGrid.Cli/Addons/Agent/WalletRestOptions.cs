@@ -16,7 +16,7 @@ internal sealed class WalletRestOptions : FrontEndOptions
     );
     private readonly Option<string[]> _sweeps = Inputs.Repeated(
         "--sweep ACCOUNT[=FILE]",
-        "Keep sweeping this account's deposits, by the JSON order in FILE or else its coin alone; may be given again"
+        "Keep sweeping this account's deposits, by the JSON order in FILE or else the chain's coin alone; may be given again"
     );
 
     public override void AddTo(AgentHost host, AgentCore core, Invocation run)

@@ -17,10 +17,10 @@ internal sealed class RelayExportCommand()
     private readonly Option<bool> _answers = Inputs.Flag("--answers", "What goes back: answers instead of requests");
     private readonly Option<string?> _out = Inputs.Optional("--out FILE", "Where lines of text go");
     private readonly Option<string?> _pictures = Inputs.Optional("--qr DIR", "A new directory for pictures, one for each line");
-    private readonly Option<string?> _moving = Inputs.Optional("--gif FILE", "Where one moving picture of all goes, for a camera");
+    private readonly Option<string?> _moving = Inputs.Optional("--gif FILE", "Where a single moving picture of all goes, for a camera");
     private readonly Option<bool> _whole = Inputs.Flag(
         "--whole",
-        "Leave out nothing that pictures have carried before: for a side that has lost it"
+        "Leave out nothing that pictures have carried before: for a side that has lost that data"
     );
     private readonly Option<bool> _unpacked = Inputs.Flag("--unpacked", "Pictures that version 0.1.0 reads: several times as many");
 

@@ -20,7 +20,7 @@ internal sealed class RelayServeCommand()
     private readonly Argument<string> _channel = Inputs.Argument("CHANNEL", "The channel's directory");
     private readonly Option<string> _memory = Inputs.Required(
         "--memory DIR",
-        "A directory that remembers what was answered; the other side must not reach it"
+        "A directory that remembers what was answered; the other side must not reach this directory"
     );
     private readonly Option<string[]> _peers = Inputs.Required<string[]>(
         "--peer URI",

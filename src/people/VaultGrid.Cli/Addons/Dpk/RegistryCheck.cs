@@ -14,7 +14,7 @@ internal sealed class RegistryCheck : StricterCertificateCheck
     );
     private readonly Option<string?> _identity = Inputs.Optional(
         "--dpk-identity IDENTITY",
-        "The entry that must list it; the UUID of the certificate's holder unless given"
+        "The entry that must list the key; the UUID of the certificate's holder unless given"
     );
 
     public override bool IsAskedFor(Invocation run) => run.IsGiven(_dpk) || run.IsGiven(_identity);

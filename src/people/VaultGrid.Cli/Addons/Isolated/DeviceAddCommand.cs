@@ -7,7 +7,7 @@ internal sealed class DeviceAddCommand() : DeviceCommand("add", "Pin the keys of
 {
     private readonly Argument<string> _file = Inputs.Argument(
         "CARD",
-        "A node's card, from its operator and never from a platform; or a platform's"
+        "A node's card, from the node's operator and never from a platform; or a platform's"
     );
 
     protected override Task<Report> WorkAsync(Invocation run) =>

@@ -7,7 +7,7 @@ namespace VaultGrid.Cli.UserDevices;
 internal sealed class DeviceApproveCommand()
     : UnlockedCommand(
         "approve",
-        "Read what another device of yours proposes, and approve it; needs no network",
+        "Read what another device of yours proposes, and approve; needs no network",
         "vaultgrid device approve rent.proposal"
     )
 {

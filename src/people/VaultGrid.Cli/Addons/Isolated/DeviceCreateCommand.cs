@@ -6,14 +6,14 @@ namespace VaultGrid.Cli.UserDevices;
 internal sealed class DeviceCreateCommand()
     : InstructingCommand(
         "create",
-        "Have a node make a key of yours, or several nodes its shares",
+        "Have a node make a key of yours, or several nodes the key's shares",
         "vaultgrid device create savings --node alps"
     )
 {
     private readonly Argument<string> _key = DeviceCommands.Key();
     private readonly Option<int?> _signers = Inputs.Optional<int?>(
         "--signers N",
-        "Make it in shares, one on each node, of which so many sign"
+        "Make the key in shares, one on each node, of which so many sign"
     );
     private readonly Option<string> _algorithm = Inputs
         .Optional<string>("--algorithm", "What a key in shares signs with [default: taproot]")

@@ -4,7 +4,7 @@ using VaultGrid.Tunnels;
 namespace VaultGrid.Cli.UserDevices;
 
 internal sealed class DeviceDestroyCommand()
-    : InstructingCommand("destroy", "Destroy your key with its copies or shares, for good", "vaultgrid device destroy savings")
+    : InstructingCommand("destroy", "Destroy your key with all copies or shares, for good", "vaultgrid device destroy savings")
 {
     private readonly Argument<string> _key = DeviceCommands.Key();
 

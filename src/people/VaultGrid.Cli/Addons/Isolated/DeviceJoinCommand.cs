@@ -3,9 +3,9 @@ using VaultGrid.Client.Device;
 namespace VaultGrid.Cli.UserDevices;
 
 internal sealed class DeviceJoinCommand()
-    : NodesCommand("join", "Use the account to which another device of yours has added this one", "vaultgrid device join 0x4f1c…")
+    : NodesCommand("join", "Use the account to which another device of yours has added this device", "vaultgrid device join 0x4f1c…")
 {
-    private readonly Argument<string> _account = Inputs.Argument("ACCOUNT", "The account, as 'device accounts' shows it");
+    private readonly Argument<string> _account = Inputs.Argument("ACCOUNT", "The account, as 'device accounts' shows");
 
     protected override async Task<Report> WorkAsync(Invocation run, UserDevice device)
     {

@@ -9,7 +9,7 @@ namespace VaultGrid.Cli.UserDevices;
 internal sealed class DeviceRecordCommand()
     : UnlockedCommand(
         "record",
-        "Have a platform bring a signed transaction to its chain, or say how far it is",
+        "Have a platform bring a signed transaction to the chain, or say how far the transaction is",
         "vaultgrid device record signed.hex"
     )
 {

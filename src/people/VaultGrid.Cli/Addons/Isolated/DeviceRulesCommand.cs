@@ -12,7 +12,7 @@ internal sealed class DeviceRulesCommand()
     private readonly Argument<string> _key = DeviceCommands.Key();
     private readonly Option<string?> _set = Inputs.Optional(
         "--set FILE",
-        "Set the rules of this file; its groups name your devices by their numbers"
+        "Set the rules of this file; the file's groups name your devices by their numbers"
     );
     private readonly Option<bool> _lift = Inputs.Flag("--lift", "Lift all rules");
 

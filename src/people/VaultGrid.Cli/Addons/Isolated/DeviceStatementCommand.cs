@@ -6,7 +6,7 @@ namespace VaultGrid.Cli.UserDevices;
 internal sealed class DeviceStatementCommand()
     : UnlockedCommand(
         "statement",
-        "Show what you have used of a platform, and what it costs",
+        "Show what you have used of a platform, and what that costs",
         "vaultgrid device statement --platform north --month 2026-12"
     )
 {

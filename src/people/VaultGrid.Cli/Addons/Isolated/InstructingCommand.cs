@@ -9,7 +9,7 @@ internal abstract class InstructingCommand(string name, string description, stri
 {
     private readonly Option<string?> _propose = Inputs.Optional(
         "--propose FILE",
-        "Don't send it: write it with this device's approval, for your other devices"
+        "Don't send the instruction: write a file with this device's approval, for your other devices"
     );
     private readonly Option<TimeSpan?> _expires = Inputs.Span(
         "--expires",

@@ -7,7 +7,7 @@ namespace VaultGrid.Cli.UserDevices;
 internal abstract class NodesCommand(string name, string description, string example) : UnlockedCommand(name, description, example)
 {
     protected Option<string[]> Node { get; } =
-        Inputs.Optional<string[]>("--node NAME", "A node by its name; may be repeated [default: all that are pinned]");
+        Inputs.Optional<string[]>("--node NAME", "A node by name; may be repeated [default: all that are pinned]");
 
     protected IReadOnlyList<NodeCard> NodesOf(Invocation run, UserDevice device) =>
         run.Get(Node) is { Length: > 0 } names ? [.. names.Distinct().Select(name => Named(device.Nodes, name, "node"))]

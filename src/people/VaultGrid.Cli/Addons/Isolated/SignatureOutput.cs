@@ -13,7 +13,7 @@ internal sealed class SignatureOutput(string what = "Write the signed transactio
     private readonly Option<string?> _out = Inputs.Optional("--out FILE", what);
     private readonly Option<bool> _record = Inputs.Flag(
         "--record",
-        "Have the platform bring the transaction to its chain; it then sees the transaction"
+        "Have the platform bring the transaction to the chain; the platform then sees the transaction"
     );
 
     public Option<string?> Out => _out;

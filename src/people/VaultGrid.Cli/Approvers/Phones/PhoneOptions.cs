@@ -12,18 +12,21 @@ internal sealed class PhoneOptions : OptionGroup
 {
     private readonly Option<string?> _origin = Inputs.Optional(
         "--origin URL",
-        "Serve phones at this address and its port, such as https://approve.example.org:8450"
+        "Serve phones at this address and port, such as https://approve.example.org:8450"
     );
     private readonly Option<string[]> _people = Inputs.Repeated(
         "--for FILE",
-        "Certificate of an administrator whose phones it serves; may be given again"
+        "Certificate of an administrator whose phones the console serves; may be given again"
     );
     private readonly Option<string?> _certificate = Inputs.Optional(
         "--tls-cert FILE",
         "A certificate for --origin that phones trust, with its CAs, in PEM"
     );
-    private readonly Option<string?> _key = Inputs.Optional("--tls-key FILE", "Its unencrypted key");
-    private readonly Option<string?> _interface = Inputs.Optional("--listen IP", "Where it listens for phones [default: on all addresses]");
+    private readonly Option<string?> _key = Inputs.Optional("--tls-key FILE", "That certificate's unencrypted key");
+    private readonly Option<string?> _interface = Inputs.Optional(
+        "--listen IP",
+        "Where the console listens for phones [default: on all addresses]"
+    );
 
     /// <summary>The origin of an address. People paste that of a whole page.</summary>
     public static string ReadOrigin(string address) =>

@@ -14,7 +14,7 @@ internal sealed class KeyPriceCommand()
 {
     private readonly Argument<string[]> _prices = Inputs.Argument<string[]>(
         "PRICE",
-        "A token's symbol, an amount, and the unit of money unless it is the policy's",
+        "A token's symbol, an amount, and the unit of money unless the unit is the policy's",
         ArgumentArity.OneOrMore
     );
     private readonly Option<string?> _day = Inputs.Optional("--day DAY", "When the prices were taken, such as 2026-12-29 [default: today]");

@@ -13,7 +13,7 @@ internal sealed class PayeeAddCommand()
     private readonly Argument<string> _address = Inputs.Argument("ADDRESS", "The payee's whole address");
     private readonly Option<string?> _name = Inputs.Optional(
         "--name NAME",
-        "Its name in the address book: up to 24 lower-case letters, digits and hyphens"
+        "The payee's name in the address book: up to 24 lower-case letters, digits and hyphens"
     );
     private readonly Option<string?> _list = Inputs.Optional("--list LIST", "A list that the rules name [default: book]");
 

@@ -11,7 +11,10 @@ internal sealed class PayeeRemoveCommand()
     )
 {
     private readonly Argument<string> _payee = Inputs.Argument("PAYEE", "The payee's name or address");
-    private readonly Option<string?> _list = Inputs.Optional("--list LIST", "The list that it leaves [default: all that no forbid names]");
+    private readonly Option<string?> _list = Inputs.Optional(
+        "--list LIST",
+        "The list that the payee leaves [default: all that no forbid names]"
+    );
 
     protected override KeyPolicy Change(Invocation run, KeyPolicy inForce) =>
         RoutineChanges.RemovePayee(inForce, run.Get(_payee), run.Get(_list)).OrEnd();

@@ -10,7 +10,7 @@ internal abstract class RoutineChangeCommand(string name, string description, st
 {
     private readonly Option<string?> _after = Inputs.Optional(
         "--after FILE",
-        "The request of a change that is still open: this one builds on it, and is executed after it"
+        "The request of a change that is still open: this change builds on that request, and is executed after it"
     );
     private readonly KeyInForce _inForce = new();
     private readonly RequestOptions _request = new(purpose);

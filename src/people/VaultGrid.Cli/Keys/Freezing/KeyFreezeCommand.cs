@@ -11,7 +11,7 @@ namespace VaultGrid.Cli.Keys;
 internal sealed class KeyFreezeCommand()
     : ExistingKeyVerb(
         "freeze",
-        "Stop a key's signatures, or one client's, until its quorum lifts that; one administrator is enough",
+        "Stop a key's signatures, or a client's, until the key's quorum lifts that; one administrator is enough",
         """
         vaultgrid key freeze funds --reason 'unknown payments' --admin-cert admin-1.pem --admin-key admin-1.key
         vaultgrid key freeze funds --client payouts --reason 'its host was broken into' --admin-cert admin-1.pem --admin-key admin-1.key

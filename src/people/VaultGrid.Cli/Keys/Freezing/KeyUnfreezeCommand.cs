@@ -14,7 +14,7 @@ internal sealed class KeyUnfreezeCommand()
 {
     private readonly Option<string?> _client = Inputs.Optional(
         "--client NAME",
-        "Lift this client's freeze (else the whole key's, or the only one)"
+        "Lift this client's freeze (else the whole key's, or the only freeze)"
     );
     private readonly RequestOptions _request = new("lift a freeze");
 

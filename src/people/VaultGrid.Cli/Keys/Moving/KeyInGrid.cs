@@ -7,13 +7,13 @@ internal sealed class KeyInGrid : OptionGroup
 {
     private readonly Option<string?> _from = Inputs.Optional("--from KEY", "The copied or dealt key to move, as CLUSTER/NAME");
     private readonly Option<DerivationPath?> _account = Inputs.Path(
-        "The account of a copied key, ending in a hardened step; it becomes the new key's m",
+        "The account of a copied key, ending in a hardened step; the account becomes the new key's m",
         "--account"
     );
     private readonly Option<string?> _exporters = Inputs.Optional(
         "--exporters NODES",
-        "The nodes that take the key out: one that has a copied key, or one of each of t clusters of a dealt key. "
-            + "The last deals, and sees the whole key [default: nodes that have it, new holders first]"
+        "The nodes that take the key out: a node that has a copied key, or a node of each of t clusters of a dealt key. "
+            + "The last deals, and sees the whole key [default: nodes that have the key, new holders first]"
     );
 
     public async Task<OldKey> ReadAsync(Invocation run, HolderSet holders)

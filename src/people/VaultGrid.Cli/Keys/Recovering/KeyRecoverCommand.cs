@@ -19,7 +19,7 @@ internal sealed class KeyRecoverCommand : LeafCommand
     public KeyRecoverCommand()
         : base(
             "recover",
-            "Put a key together from its backups, without a grid, and write it as wallets import it",
+            "Put a key together from backups, without a grid, and write the key as wallets import it",
             "vaultgrid key recover recovery/funds-* --admin-key admin-1.key --admin-key admin-3.key --out funds.xprv"
         )
     {

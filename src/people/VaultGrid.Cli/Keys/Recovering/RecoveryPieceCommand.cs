@@ -9,7 +9,7 @@ namespace VaultGrid.Cli.Keys.Recovering;
 internal sealed class RecoveryPieceCommand()
     : LeafCommand(
         "piece",
-        "Seal your pieces of a key's backups to the person who recovers it",
+        "Seal your pieces of a key's backups to the person who recovers the key",
         "vaultgrid key recover piece recovery/funds-* --admin-key admin-2.key --recipient rescue.pub --out 2.piece"
     )
 {
@@ -25,7 +25,7 @@ internal sealed class RecoveryPieceCommand()
     );
     private readonly Option<Hash256?> _fingerprint = Inputs.Hash(
         "--fingerprint",
-        "That key's SHA-256, as its owner told you; nothing is asked then"
+        "That key's SHA-256, as the key's owner told you; nothing is asked then"
     );
     private readonly Option<string> _out = Inputs.Required("--out FILE", "Where your pieces go, sealed to the recipient");
 

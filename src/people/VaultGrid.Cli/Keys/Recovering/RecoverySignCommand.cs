@@ -20,7 +20,7 @@ internal sealed class RecoverySignCommand : LeafCommand
     public RecoverySignCommand()
         : base(
             "sign",
-            "Show a transaction, and sign it with a key from its backups: without a grid, and without writing the key",
+            "Show a transaction, and sign with a key from backups: without a grid, and without writing the key",
             "vaultgrid key recover sign recovery/sol-* --admin-key admin-1.key --admin-key admin-3.key --transaction rescue.b64"
         )
     {

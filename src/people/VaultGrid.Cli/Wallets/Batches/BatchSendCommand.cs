@@ -6,7 +6,7 @@ namespace VaultGrid.Cli.Wallets;
 internal sealed class BatchSendCommand()
     : LeafCommand(
         "send",
-        "Pay the rows of a CSV file: files one request for all, waits for approvals and until they are final",
+        "Pay the rows of a CSV file: files a single request for all, waits for approvals and until they are final",
         "vaultgrid wallet batch send treasury payouts.csv --id payroll-03"
     )
 {
@@ -21,13 +21,13 @@ internal sealed class BatchSendCommand()
         "The asset of rows that name none [default: the chain's coin]"
     );
     private readonly Option<string> _decimal = Inputs
-        .Optional<string>("--decimal MARK", "The file's decimal mark, point or comma [default: what its amounts show]")
+        .Optional<string>("--decimal MARK", "The file's decimal mark, point or comma [default: what the amounts show]")
         .Among(Point, Comma);
     private readonly Option<string[]> _ignored = Inputs.Repeated(
         "--ignore-column NAME",
         "A column of the file that says nothing about what is paid; once for each"
     );
-    private readonly Option<string?> _purpose = Inputs.Optional("--purpose TEXT", "What it is for; approvers see it");
+    private readonly Option<string?> _purpose = Inputs.Optional("--purpose TEXT", "What the batch is for; approvers see this text");
     private readonly Option<string?> _ceiling = Inputs.Optional(
         "--fee-ceiling AMOUNT",
         "Most that the chain may take for each transaction, speeding up included [default: four times the fee]"
@@ -45,7 +45,7 @@ internal sealed class BatchSendCommand()
         "Speed up transactions that offer too little, up to their fee ceilings"
     );
     private readonly GapOption _gaps = new();
-    private readonly Option<bool> _dryRun = Inputs.Flag("--dry-run", "Build and check it, and order nothing");
+    private readonly Option<bool> _dryRun = Inputs.Flag("--dry-run", "Build and check the batch, and order nothing");
     private readonly BatchFollowing _following = new(PaymentStates.Final);
 
     protected override async Task<Report> RunAsync(Invocation run)

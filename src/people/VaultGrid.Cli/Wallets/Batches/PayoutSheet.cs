@@ -4,7 +4,8 @@ using VaultGrid.Client;
 namespace VaultGrid.Cli.Wallets;
 
 /// <summary>
-/// The payouts in a CSV file (docs/build/payments.md, "The file"). No row is skipped and nothing is guessed: what is unclear is refused.
+/// The payouts in a CSV file (docs/reference/wallet.md, "Batch files"). No row is skipped and nothing is guessed: what is unclear is
+/// refused.
 /// </summary>
 /// <param name="Payouts">Each payout with its row.</param>
 internal sealed partial record PayoutSheet(IReadOnlyList<(SheetRow Row, Payout Payout)> Payouts)

@@ -11,7 +11,7 @@ internal sealed class ChainCheckCommand()
 {
     private readonly Argument<string> _chain = Inputs.Argument(
         "CHAIN",
-        "The chain, by its name in 'wallet list' or as eip155:1, bitcoin:mainnet"
+        "The chain, by the name in 'wallet list' or as eip155:1, bitcoin:mainnet"
     );
 
     public static Command Group() => new GroupCommand("chain", "The blockchain nodes that the wallet relies on", new ChainCheckCommand());

@@ -6,7 +6,7 @@ namespace VaultGrid.Cli.Wallets;
 internal sealed class WalletAddressCommand()
     : LeafCommand(
         "address",
-        "Give a customer a deposit address: the same one each time, verified and watched",
+        "Give a customer a deposit address: the same address each time, verified and watched",
         "vaultgrid wallet address treasury --for customer-17"
     )
 {

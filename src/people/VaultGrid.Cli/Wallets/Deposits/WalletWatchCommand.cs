@@ -5,7 +5,7 @@ namespace VaultGrid.Cli.Wallets;
 internal sealed class WalletWatchCommand()
     : LeafCommand(
         "watch",
-        "Record an account's deposits from now on, and show how far its chain's watcher has come",
+        "Record an account's deposits from now on, and show how far the chain's watcher has come",
         "vaultgrid wallet watch treasury"
     )
 {
@@ -20,7 +20,7 @@ internal sealed class WalletWatchCommand()
     );
     private readonly Option<bool> _resume = Inputs.Flag(
         "--resume",
-        "After a final block was lost: accept the chain that the blockchain nodes have now, for all its accounts"
+        "After a final block was lost: accept the chain that the blockchain nodes have now, for all that chain's accounts"
     );
 
     protected override async Task<Report> RunAsync(Invocation run)

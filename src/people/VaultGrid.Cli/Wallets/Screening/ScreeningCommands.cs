@@ -16,7 +16,7 @@ internal static class ScreeningCommands
             new ScreeningReturnCommand()
         );
 
-    public static Argument<string> Deposit() => Inputs.Argument("DEPOSIT", "Id of the deposit, as 'wallet screening list' shows it");
+    public static Argument<string> Deposit() => Inputs.Argument("DEPOSIT", "Id of the deposit, as 'wallet screening list' shows");
 
     public static JsonNode Json(ScreeningStatus screening) =>
         JsonSerializer.SerializeToNode(screening, VaultGridJson.Answers.ScreeningStatus)!;

@@ -26,7 +26,7 @@ internal sealed class ScreeningReleaseCommand : LeafCommand
     public ScreeningReleaseCommand()
         : base(
             "release",
-            "As an administrator, release a held deposit; it is credited and swept once the key's quorum has",
+            "As an administrator, release a held deposit; the deposit is credited and swept once the key's quorum has",
             "vaultgrid wallet screening release exchange 5f0c… --reason 'case 17: a namesake' --admin-cert admin-1.pem --admin-key admin-1.key"
         ) => Omit(_admin.Signature, _admin.Signer);
 

@@ -5,13 +5,16 @@ namespace VaultGrid.Cli.Wallets;
 internal sealed class ScreeningReturnCommand()
     : LeafCommand(
         "return",
-        "Order the payment that returns a refused deposit, and file its request for approval",
+        "Order the payment that returns a refused deposit, and file the request for approval",
         "vaultgrid wallet screening return exchange 5f0c… --to 0x52908400098527886E0F7030069857D2E4169EE7 --out return.json"
     )
 {
     private readonly Argument<string> _account = WalletCommands.Account();
     private readonly Argument<string> _deposit = ScreeningCommands.Deposit();
-    private readonly Option<string> _to = Inputs.Required("--to PAYEE", "Who gets it: a name of the address book, or a whole address");
+    private readonly Option<string> _to = Inputs.Required(
+        "--to PAYEE",
+        "Who gets the funds: a name of the address book, or a whole address"
+    );
     private readonly Option<bool> _unlisted = Inputs.Flag(
         "--unlisted",
         "Pay an address that the address book lacks, where the key's rules allow that"

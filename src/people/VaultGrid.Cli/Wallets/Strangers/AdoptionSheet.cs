@@ -3,7 +3,7 @@ using VaultGrid.Client;
 
 namespace VaultGrid.Cli.Wallets;
 
-/// <summary>The adoptions in a CSV file (docs/build/payments.md). Other columns are ignored: the chain says what was paid.</summary>
+/// <summary>The adoptions in a CSV file (docs/reference/wallet.md). Other columns are ignored: the chain says what was paid.</summary>
 internal sealed class AdoptionSheet(SheetRow header)
 {
     private const string NoOrder = "-";

@@ -14,13 +14,13 @@ internal sealed class WalletAdoptCommand()
     private readonly Argument<string> _account = WalletCommands.Account();
     private readonly Argument<string?> _hash = Inputs.Argument<string?>(
         "HASH",
-        "The transaction, as 'wallet strangers' lists it",
+        "The transaction, as 'wallet strangers' lists",
         ArgumentArity.ZeroOrOne
     );
-    private readonly Option<string?> _id = Inputs.Optional("--id ID", "The order that it paid; this can't be undone");
-    private readonly Option<bool> _none = Inputs.Flag("--none", "It paid no order, so an equal order is paid");
-    private readonly Option<string?> _to = Inputs.Optional("--to ADDRESS", "Of several payouts, the one to this address");
-    private readonly Option<int?> _index = Inputs.Optional<int?>("--index N", "Of several payouts, the one with this index");
+    private readonly Option<string?> _id = Inputs.Optional("--id ID", "The order that the transaction paid; this can't be undone");
+    private readonly Option<bool> _none = Inputs.Flag("--none", "The transaction paid no order, so an equal order is paid");
+    private readonly Option<string?> _to = Inputs.Optional("--to ADDRESS", "Of several payouts, the payout to this address");
+    private readonly Option<int?> _index = Inputs.Optional<int?>("--index N", "Of several payouts, the payout with this index");
     private readonly Option<string?> _nonces = Inputs.Optional("--nonces RANGE", "Instead of HASH, with --none: nonces such as 7 or 0-41");
     private readonly Option<string?> _address = Inputs.Optional(
         "--address ADDRESS",

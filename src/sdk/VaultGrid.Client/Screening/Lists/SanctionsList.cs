@@ -2,7 +2,7 @@ using System.Security.Cryptography;
 
 namespace VaultGrid.Client;
 
-/// <summary>The addresses of one list: OFAC's XML or CSV, or a plain one (docs/build/screening.md, "Sanctions lists").</summary>
+/// <summary>The addresses of one list: OFAC's XML or CSV, or a plain one (docs/reference/screeners.md, "List formats").</summary>
 public sealed class SanctionsList
 {
     private const int MaxTextBytes = 256 << 20;

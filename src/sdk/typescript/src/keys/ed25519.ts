@@ -1,4 +1,4 @@
-// A shared Ed25519 key and its children (docs/more/solana-and-tron.md, "Addresses").
+// A shared Ed25519 key and its children (src/core/VaultGrid.Protocols/Frost/SPEC.md).
 import { createHmac } from 'node:crypto';
 import { ed25519 } from '@noble/curves/ed25519.js';
 import { hardened, type PublicNode } from '../chains/bip32.js';

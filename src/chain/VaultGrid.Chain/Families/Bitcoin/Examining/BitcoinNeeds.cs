@@ -2,7 +2,7 @@ using static VaultGrid.Chain.Probe<VaultGrid.Chain.Bitcoin.BitcoinTrial>;
 
 namespace VaultGrid.Chain.Bitcoin;
 
-/// <summary>All that the wallet asks of a Bitcoin node. The table in docs/build/chains.md is made from it.</summary>
+/// <summary>All that the wallet asks of a Bitcoin node. The table in docs/reference/chain-nodes.md is made from it.</summary>
 public static class BitcoinNeeds
 {
     private const string NoChain = "No deposit is seen, and no payment is followed.";

@@ -2,7 +2,7 @@ using static VaultGrid.Chain.Probe<VaultGrid.Chain.Evm.EvmTrial>;
 
 namespace VaultGrid.Chain.Evm;
 
-/// <summary>All that the wallet asks of an EVM node. The table in docs/build/chains.md is made from it.</summary>
+/// <summary>All that the wallet asks of an EVM node. The table in docs/reference/chain-nodes.md is made from it.</summary>
 public static class EvmNeeds
 {
     private const string NoChain = "No deposit is seen, and no payment is followed.";

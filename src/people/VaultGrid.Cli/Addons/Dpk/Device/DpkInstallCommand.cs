@@ -6,7 +6,7 @@ namespace VaultGrid.Cli.Dpk;
 internal sealed class DpkInstallCommand()
     : LeafCommand(
         "install",
-        "Make a device's keys and its empty wallet",
+        "Make a device's keys and empty wallet",
         "vaultgrid dpk install --network network.json --identity pump.example.com"
     )
 {
@@ -22,7 +22,7 @@ internal sealed class DpkInstallCommand()
     );
     private readonly Option<string?> _authorities = Inputs.Optional(
         "--authorities FILE",
-        "The certificate's CA bundle: the identity is then the UUID of its holder"
+        "The certificate's CA bundle: the identity is then the UUID of the certificate's holder"
     );
 
     protected override Task<Report> RunAsync(Invocation run)

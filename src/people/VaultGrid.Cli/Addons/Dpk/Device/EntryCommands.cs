@@ -11,11 +11,11 @@ internal sealed class DpkShowCommand() : DeviceCommand("show", "Show this device
 internal sealed class DpkRegisterCommand()
     : DeviceCommand(
         "register",
-        "Enter the registry with a token; on a gateway, also enter a device that it speaks for",
+        "Enter the registry with a token; on a gateway, also enter a device that the gateway speaks for",
         "vaultgrid dpk register pump.token"
     )
 {
-    private readonly Argument<string> _token = Inputs.Argument("TOKEN", "The token, or a file that holds it");
+    private readonly Argument<string> _token = Inputs.Argument("TOKEN", "The token, or a file that holds the token");
 
     protected override async Task<Report> RunAsync(Invocation run, DeviceModule device)
     {
@@ -45,7 +45,7 @@ internal sealed class DpkRotateCommand()
 }
 
 internal sealed class DpkRevokeCommand()
-    : DeviceCommand("revoke", "Revoke this device, or one that it speaks for", "vaultgrid dpk revoke pump.example.com")
+    : DeviceCommand("revoke", "Revoke this device, or a device that this gateway speaks for", "vaultgrid dpk revoke pump.example.com")
 {
     private readonly Argument<string> _identity = DpkInputs.Identity();
 

@@ -4,12 +4,12 @@ using VaultGrid.Dpk;
 namespace VaultGrid.Cli.Dpk;
 
 internal sealed class DpkConnectCommand()
-    : DeviceCommand("connect", "Agree on a pre-shared key with another device, and print it", "vaultgrid dpk connect pump.example.com")
+    : DeviceCommand("connect", "Agree on a pre-shared key with another device, and print the key", "vaultgrid dpk connect pump.example.com")
 {
     private readonly Argument<string> _peer = DpkInputs.Identity("PEER");
     private readonly Option<string?> _address = Inputs.Optional(
         "--address HOST:PORT",
-        $"Where its module listens; its identity and port {Endpoints.DevicePort} unless given"
+        $"Where the other device's module listens; that device's identity and port {Endpoints.DevicePort} unless given"
     );
 
     protected override async Task<Report> RunAsync(Invocation run, DeviceModule device)
@@ -27,7 +27,7 @@ internal sealed class DpkTicketCommand()
     )
 {
     private readonly Argument<string> _device = DpkInputs.Identity("DEVICE", "The constrained device");
-    private readonly Argument<string> _server = DpkInputs.Identity("SERVER", "Whom it wants to reach");
+    private readonly Argument<string> _server = DpkInputs.Identity("SERVER", "Whom the device wants to reach");
 
     protected override async Task<Report> RunAsync(Invocation run, DeviceModule device)
     {
@@ -39,7 +39,7 @@ internal sealed class DpkTicketCommand()
 internal sealed class DpkLinkKeyCommand()
     : DeviceCommand(
         "link-key",
-        "On a gateway: print the key with which a constrained device reaches it",
+        "On a gateway: print the key with which a constrained device reaches the gateway",
         "vaultgrid dpk link-key 6f1c2a52-8d0e-4b7a-9c35-0e4d7a1b9f20"
     )
 {

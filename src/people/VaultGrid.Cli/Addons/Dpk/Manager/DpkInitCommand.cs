@@ -8,16 +8,13 @@ namespace VaultGrid.Cli.Dpk;
 internal sealed class DpkInitCommand()
     : LeafCommand(
         "init",
-        "Plan a key registry: write its network file and the rules of its owner's key",
+        "Plan a key registry: write the network file and the rules of the owner's key",
         "vaultgrid dpk init registry --chain-id 31337 --node http://127.0.0.1:8545 --full --manager 127.0.0.1:7460 --permit client.pem"
     )
 {
     private readonly Argument<string> _directory = Inputs.Argument("DIR", "Where the registry's files go");
-    private readonly Option<ulong> _chain = Inputs.Required<ulong>("--chain-id N", "The chain; every blockchain node must confirm it");
-    private readonly Option<string[]> _nodes = Inputs.Required<string[]>(
-        "--node URL",
-        "A JSON-RPC endpoint; repeat it for several providers"
-    );
+    private readonly Option<ulong> _chain = Inputs.Required<ulong>("--chain-id N", "The chain; every blockchain node must confirm this id");
+    private readonly Option<string[]> _nodes = Inputs.Required<string[]>("--node URL", "A JSON-RPC endpoint; repeat for several providers");
     private readonly Option<bool> _full = Inputs.Flag(
         "--full",
         "The blockchain node is your own and is believed; otherwise lookups are proven, which takes two nodes"
@@ -30,7 +27,7 @@ internal sealed class DpkInitCommand()
     private readonly Option<string> _permit = Inputs.Required("--permit FILE", "The key manager's client certificate");
     private readonly Option<string> _grant = DpkInputs.Ether(
         "--grant",
-        "The most that the rules let a device be given, and one transaction cost",
+        "The most that the rules let a device be given, and a single transaction cost",
         "0.005"
     );
     private readonly Option<string> _daily = DpkInputs.Ether("--daily", "The most that the rules let the key manager spend in a day", "1");

@@ -20,13 +20,17 @@ internal sealed class DpkManageCommand : LeafCommand
     );
     private readonly Option<string> _socket = Inputs.Optional(
         "--socket PATH",
-        "Where the relay is answered: its setting DpkSocket",
+        "Where the relay is answered: the relay's setting DpkSocket",
         "dpk.sock"
     );
-    private readonly Option<string> _fee = DpkInputs.Ether("--fee", "What must be paid for an identity before it gets a token", "0.01");
+    private readonly Option<string> _fee = DpkInputs.Ether(
+        "--fee",
+        "What must be paid for an identity before the identity gets a token",
+        "0.01"
+    );
     private readonly Option<string> _grant = DpkInputs.Ether(
         "--grant",
-        "What a new device's wallet is given to store its key, at most its fee",
+        "What a new device's wallet is given to store its key, at most the fee",
         "0.005"
     );
     private readonly Option<string?> _resolver = Inputs.Optional(
@@ -40,7 +44,7 @@ internal sealed class DpkManageCommand : LeafCommand
     );
     private readonly Option<string[]> _private = Inputs.Optional<string[]>(
         "--private-network CIDR",
-        "A network that may be asked for a proof although it is not public"
+        "A network that may be asked for a proof although the network is not public"
     );
     private readonly Option<string[]> _reinstate = Inputs.Optional<string[]>(
         "--reinstate IDENTITY=WALLET",

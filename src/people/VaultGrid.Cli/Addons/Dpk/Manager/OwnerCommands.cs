@@ -21,7 +21,7 @@ internal abstract class OwnerCommand(string name, string description, string exa
     private readonly OwnerOptions _owner = new(required: false);
     private readonly Option<string?> _purpose = Inputs.Optional(
         "--purpose TEXT",
-        "With --cluster: why; approvers and the wallet's statement show it"
+        "With --cluster: why; approvers and the wallet's statement show this text"
     );
     private readonly Option<string?> _out = Inputs.Optional(
         "--out FILE",

@@ -7,7 +7,7 @@ internal sealed class OwnerOptions(bool required = true) : OptionGroup
 {
     private readonly Option<ClusterId> _cluster = Inputs.Cluster().With(required);
     private readonly Option<KeyId> _key = Inputs.KeyOption("--key", "The key that owns the registry", "dpk");
-    private readonly Option<DerivationPath?> _path = Inputs.Path("Its account; the first Ethereum account unless given");
+    private readonly Option<DerivationPath?> _path = Inputs.Path("The key's account; the first Ethereum account unless given");
 
     /// <summary>True where a key is named. One that is named without its cluster ends the command.</summary>
     public bool AreGiven(Invocation run) =>

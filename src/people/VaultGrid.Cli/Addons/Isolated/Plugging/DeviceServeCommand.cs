@@ -19,7 +19,7 @@ internal sealed class DeviceServeCommand()
     private readonly Option<string[]> _accounts = Inputs
         .Repeated(
             "--account [NAME=]KEY[@PATH]",
-            $"An account that the PC may see, as NAME if one is given [default path: {EvmPaths.FirstHardened}]; may be given again"
+            $"An account that the PC may see, as NAME if a name is given [default path: {EvmPaths.FirstHardened}]; may be given again"
         )
         .With(required: true);
 

@@ -6,7 +6,11 @@ namespace VaultGrid.Cli.UserDevices;
 internal sealed class LineOptions(string example) : OptionGroup
 {
     private readonly Option<string> _line = Inputs.Required("--line FILE", $"The serial port of the cable, such as {example}");
-    private readonly Option<int> _baud = Inputs.Optional("--baud N", "Its baud rate, which USB ignores", SerialOptions.DefaultBaudRate);
+    private readonly Option<int> _baud = Inputs.Optional(
+        "--baud N",
+        "The line's baud rate, which USB ignores",
+        SerialOptions.DefaultBaudRate
+    );
 
     public SerialOptions Read(Invocation run) =>
         run.Get(_baud) > 0

@@ -3,7 +3,7 @@ using VaultGrid.Client.Device;
 namespace VaultGrid.Cli.UserDevices;
 
 internal sealed class DeviceCopiesCommand()
-    : NodesCommand("copies", "Show where your key is stored, and each node's part of its totals", "vaultgrid device copies savings")
+    : NodesCommand("copies", "Show where your key is stored, and each node's part of the key's totals", "vaultgrid device copies savings")
 {
     private readonly Argument<string> _key = DeviceCommands.Key();
 

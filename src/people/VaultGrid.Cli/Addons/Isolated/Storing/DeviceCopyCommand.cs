@@ -5,7 +5,7 @@ namespace VaultGrid.Cli.UserDevices;
 internal sealed class DeviceCopyCommand()
     : InstructingCommand(
         "copy",
-        "Copy your key to another node, with its approvers, its rules and half of its totals",
+        "Copy your key to another node, with the key's approvers, rules and half of the totals",
         "vaultgrid device copy savings --to andes"
     )
 {

@@ -6,7 +6,7 @@ namespace VaultGrid.Cli.UserDevices;
 internal sealed class DeviceDivideCommand()
     : InstructingCommand(
         "divide",
-        "Divide your key's totals evenly among its copies, after one was lost or imported",
+        "Divide your key's totals evenly among the copies, after a copy was lost or imported",
         "vaultgrid device divide savings"
     )
 {

@@ -16,9 +16,9 @@ internal sealed class DeviceImportCommand()
     private readonly Argument<string> _file = Inputs.Argument("EXPORT", "What 'device export' wrote");
     private readonly Option<string> _recovery = Inputs.Required("--recovery-key DIR", "The recovery key's directory");
     private readonly Option<string?> _passphrase = RecoveryKey.PassphraseFile();
-    private readonly Option<string?> _name = Inputs.Optional("--name NAME", "The key's name [default: the one that it had]");
-    private readonly Option<string?> _rules = Inputs.Optional("--rules FILE", "The key's rules [default: those that it had]");
-    private readonly Option<bool> _lift = Inputs.Flag("--lift", "Give it no rules");
+    private readonly Option<string?> _name = Inputs.Optional("--name NAME", "The key's name [default: the name that the key had]");
+    private readonly Option<string?> _rules = Inputs.Optional("--rules FILE", "The key's rules [default: those that the key had]");
+    private readonly Option<bool> _lift = Inputs.Flag("--lift", "Give the key no rules");
     private readonly Option<bool> _check = Inputs.Flag("--check", "Only check that the export opens; needs no network");
 
     protected override async Task<Report> WorkAsync(Invocation run, UserDevice device)

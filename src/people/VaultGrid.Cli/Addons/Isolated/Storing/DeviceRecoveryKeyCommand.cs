@@ -11,7 +11,7 @@ internal sealed class DeviceRecoveryKeyCommand()
         "DIR",
         "A new directory, on a medium that you keep apart from your devices"
     );
-    private readonly Option<string> _name = Inputs.Optional("--name NAME", "What you call it", "recovery");
+    private readonly Option<string> _name = Inputs.Optional("--name NAME", "What you call the key", "recovery");
     private readonly Option<string?> _passphrase = RecoveryKey.PassphraseFile();
     private readonly Option<bool> _fast = Inputs.Flag(
         "--unsafe-fast-passphrase",

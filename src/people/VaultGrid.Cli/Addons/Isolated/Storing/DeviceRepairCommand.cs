@@ -6,7 +6,10 @@ internal sealed class DeviceRepairCommand()
     : InstructingCommand("repair", "Have the other holders rebuild a lost share of your key", "vaultgrid device repair reserve --to jura")
 {
     private readonly Argument<string> _key = DeviceCommands.Key();
-    private readonly Option<string> _to = Inputs.Required("--to NODE", "The node that lost its share, or a pinned node that never had one");
+    private readonly Option<string> _to = Inputs.Required(
+        "--to NODE",
+        "The node that lost its share, or a pinned node that never had a share"
+    );
     private readonly Option<int?> _share = Inputs.Optional<int?>("--share N", "Which share, if several are lost [default: the first]");
 
     protected override async Task<Report> WorkAsync(Invocation run, UserDevice device)

@@ -91,7 +91,7 @@ export const tokenTransfersOf = ({ logs, transactionHash }: Receipt): Transfer[]
         return [{ hash: lower(transactionHash), position: `log ${place}`, from, to, amount: BigInt(data), contract: lower(address) }];
     });
 
-/** The chains with a profile (docs/build/chains.md) whose withdrawals move no coin, and those whose `miner` gets no tips. */
+/** The chains with a profile (docs/reference/chain-nodes.md) whose withdrawals move no coin, and those whose `miner` gets no tips. */
 const withoutTips = [56, 137, 324, 42161, 43114].map((id) => `eip155:${id}`);
 const withoutWithdrawals = [...withoutTips, ...[10, 100, 8453, 10200, 59144].map((id) => `eip155:${id}`)];
 
