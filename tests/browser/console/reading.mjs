@@ -99,7 +99,7 @@ step('an account’s name stands before its signed path, also once the request h
 step('only a deposit is “held”: no node, share, payment or session is', async () => {
   const cluster = await rest('/v1/clusters/1');
   const [safety] = (await rest('/v1/key-safety?name=treasury')).items;
-  const lack = { holdersSummary: 'has 1 of 2; 1/1 is held', holdersRemedy: 'find out why a node is held' };
+  const lack = { holdersSummary: 'has 1 of 2; 1/1 is suspended', holdersRemedy: 'find out why a node is suspended' };
   const detail = 'waits for another account of this address, which has nonce 0 and is held up';
   const stuck = { ...(await order('delayed', { to: SUPPLIER })), state: 'sent', detail };
   const answers = {

@@ -91,7 +91,7 @@ internal sealed record HolderMargin(IReadOnlyList<Holder> Holders, int? Spare, s
         lack switch
         {
             Lack.Silent => ("doesn't answer", "start the nodes that don't answer, or run 'vaultgrid node replace' for lost ones"),
-            Lack.Held => ("is held", "find out why a node is held (docs/reference/checks.md)"),
+            Lack.Held => ("is suspended", "find out why a node is suspended (docs/reference/checks.md)"),
             Lack.Revoked => ("is revoked", "run 'vaultgrid node replace' to its end (docs/operate/recovery.md)"),
             Lack.Expired => ("has an expired certificate", "renew the nodes' certificates (docs/operate/routine.md)"),
             Lack.Lists => (

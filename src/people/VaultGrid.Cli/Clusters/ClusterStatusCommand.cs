@@ -34,7 +34,7 @@ internal sealed class ClusterStatusCommand()
                     new[]
                     {
                         node.Node.ToString(),
-                        node.Phase,
+                        StateWords.OfNode(node.Phase),
                         node.Keys.Count.ToString(CultureInfo.InvariantCulture),
                         node.MembershipNumber?.ToString(CultureInfo.InvariantCulture) ?? "-",
                         node.StoreVersion?.ToString(CultureInfo.InvariantCulture) ?? "-",

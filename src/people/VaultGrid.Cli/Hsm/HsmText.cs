@@ -34,7 +34,7 @@ internal static class HsmText
                 {
                     holder.Share.ToString(CultureInfo.InvariantCulture),
                     holder.Node.ToString(),
-                    holder.State,
+                    StateWords.OfHolder(holder.State),
                     holder.Version.ToString(CultureInfo.InvariantCulture),
                 }
             )

@@ -14,7 +14,7 @@ internal static class NodeText
     {
         var report = new Report(JsonSerializer.SerializeToNode(status, VaultGridJson.Answers.NodeStatus)!)
             .Field("node", status.Node)
-            .Field("phase", status.Phase)
+            .Field("phase", StateWords.OfNode(status.Phase))
             .Field("last seen", status.LastSeen is { } seen ? UtcTime.Format(seen) : "never")
             .Field("enclave", $"{status.Adapter ?? "-"} adapter, version {status.SoftwareVersion ?? "-"}")
             .Field("device key, SHA-256", status.DeviceKey)

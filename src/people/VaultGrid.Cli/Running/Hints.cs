@@ -87,7 +87,7 @@ internal static class Hints
                 "'vaultgrid key show' lists what the key may sign; 'vaultgrid key policy --algorithm' requests more",
             RefusalCode.TransactionMalformed => "correct it in the program that made it; docs/more/keys.md lists the accepted forms",
             RefusalCode.PhaseRefused =>
-                "'vaultgrid node status' shows the phase; a held node needs the cluster's other nodes running, or an approved 'vaultgrid node restore' (docs/operate/recovery.md)",
+                "'vaultgrid node status' shows the phase; a suspended node needs the cluster's other nodes running, or an approved 'vaultgrid node restore' (docs/operate/recovery.md)",
             RefusalCode.StoreTampered => "replace the node, or restore the CA directory from a backup (docs/operate/recovery.md)",
             RefusalCode.StoreTruncated => "check that the store's volume is mounted; otherwise replace the node (docs/operate/recovery.md)",
             RefusalCode.StoreVersion =>

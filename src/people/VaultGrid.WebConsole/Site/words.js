@@ -4,8 +4,5 @@ export const phaseOf = ({ phase }) => (phase === 'held' ? 'suspended' : phase);
 
 export const shareStateOf = ({ state }) => ({ held: 'has its share', missing: 'lacks its share' })[state] ?? state;
 
-/** What the grid says of a key's holders (HolderMargin.cs). */
-export const ofHolders = text => text.replace(/\b(\d+\/\d+|a node) is held\b/g, '$1 is suspended');
-
 /** What a payment waits for, or why it ended. The pattern fits only the wallet's own sentence, and no reason that a person gave. */
 export const detailOf = ({ detail }) => detail?.replace(/^(waits for .+, which has nonce \d+ and is) held up$/, '$1 stuck');

@@ -9,7 +9,7 @@ namespace VaultGrid.Cli.Guides.Replacing;
 /// </summary>
 internal sealed class HeldSurvivors(Turn turn, IReadOnlyList<HeldStore> held, KeyPolicy? admins)
 {
-    private const string What = "the held nodes";
+    private const string What = "the suspended nodes";
 
     public IEnumerable<Motion> Motions => held.Select(MotionOf);
 

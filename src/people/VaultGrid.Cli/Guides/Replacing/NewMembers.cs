@@ -59,7 +59,7 @@ internal sealed class NewMembers(Turn turn, IReadOnlyList<NodeId> replaced, NewN
             survey = await SurveyAsync();
             if (all.Except(survey.Absent).Where(node => survey.PhaseOf(node) != "member").ToList() is [var late, ..])
                 throw Behind(
-                    $"node {late} is in the phase '{survey.PhaseOf(late)}'",
+                    $"node {late} is in the phase '{StateWords.OfNode(survey.PhaseOf(late))}'",
                     "its log says why; if its store was rolled back, see 'vaultgrid node restore'"
                 );
         });

@@ -2,7 +2,6 @@
 import { all, optional } from '../api.js';
 import { badge } from '../ui/layout.js';
 import { count, quoted, said, who } from '../ui/text.js';
-import { ofHolders } from '../words.js';
 
 const KEYS_SHOWN = 5;
 
@@ -18,11 +17,7 @@ export const spareBadge = key => key && badge(key.state === 'missing' ? 'missing
 export const backupBadge = key => key && badge(key.backup, backupTone(key));
 
 /** A summary of the grid's, and what to do about it. */
-export const finding = (summary, remedy) => [
-  said(ofHolders(summary)),
-  '.',
-  remedy && [' To do: ', said(ofHolders(remedy)), '.'],
-];
+export const finding = (summary, remedy) => [said(summary), '.', remedy && [' To do: ', said(remedy), '.']];
 
 // One need for all keys that lack the same.
 function needsOf(keys, aspectOf) {

@@ -18,7 +18,7 @@ export function approvalsInShort({ state, approvals, reading }) {
   if (!progress) return count(approvals, 'approval');
   if (progress.ownKeysMissing > 0) return `Needs ${count(progress.ownKeysMissing, 'own key')}`;
   if (progress.missingBeyondTotal > 0) return `Needs ${progress.missingBeyondTotal} more beyond a total`;
-  if (progress.hindrance) return 'Held by the rules';
+  if (progress.hindrance) return 'Stopped by the rules';
   const given = progress.approved.length;
   return progress.missing === 0 ? 'Has its approvals' : `${given} of ${count(given + progress.missing, 'approval')}`;
 }
