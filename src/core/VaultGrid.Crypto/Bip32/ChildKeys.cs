@@ -1,3 +1,5 @@
+using System.Security.Cryptography;
+
 namespace VaultGrid.Crypto;
 
 /// <summary>
@@ -32,6 +34,11 @@ public static class ChildKeys
             return refusal;
         if (!parent.Step(path.Steps[^1]).Is(out var child, out refusal))
             return refusal;
+
+        // A fault of the processor would otherwise stay, and spoil every address below this key.
+        var again = parent.Step(path.Steps[^1]).Value;
+        if (!again.Key.Equals(child.Key) || !again.Tweak.Equals(child.Tweak))
+            throw new CryptographicException("Two derivations of one key differ: this machine miscomputes.");
         Known.Add((root, path), child);
         return child;
     }
