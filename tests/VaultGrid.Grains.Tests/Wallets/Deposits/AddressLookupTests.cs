@@ -1,4 +1,3 @@
-using VaultGrid.Grains.Wallets;
 using VaultGrid.Silo.Engine.State;
 using VaultGrid.Silo.Hosting;
 using VaultGrid.Silo.Storage;
