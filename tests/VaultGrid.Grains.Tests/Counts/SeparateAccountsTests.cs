@@ -70,6 +70,9 @@ public sealed class SeparateAccountsTests
         Assert.Equal(["SharedKeyGrain"], SharedGrains(OfSameKey));
         Assert.StartsWith("key_usage ", Assert.Single(SharedRows(OfSameKey)), StringComparison.Ordinal);
 
+        // The table of counts is SQLite's, and wouldn't show that PostgreSQL takes a statement for each row again.
+        Assert.Equal([1L], (await WrittenRows.StatementsOfCommitsAsync(database, "wallet_payment")).Distinct());
+
         IEnumerable<string> SharedGrains(string account) =>
             grains[First].Intersect(grains[account]).Select(grain => grain.Kind).Except(GrainsOfAll);
 
