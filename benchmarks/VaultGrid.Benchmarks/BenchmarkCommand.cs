@@ -26,10 +26,16 @@ internal static class BenchmarkCommand
     {
         Description = "finish a whole run of this build: measure only what it lacks",
     };
-    private static readonly Option<string[]> Only = Several("--only", "only these groups").AcceptOnlyFromAmong([.. Suite.Groups]);
-    private static readonly Option<string[]> Compare = Several("--compare", "these workloads, in turn with their peers and other versions")
+    private static readonly Option<string[]> Only = Several("--only", "GROUP", $"only some of {string.Join(", ", Suite.Groups)}")
+        .AcceptOnlyFromAmong([.. Suite.Groups]);
+    private static readonly Option<bool> List = new("--list") { Description = "name the groups that would be measured, and end" };
+    private static readonly Option<string[]> Compare = Several(
+            "--compare",
+            null,
+            "these workloads, in turn with their peers and other versions"
+        )
         .AcceptOnlyFromAmong([.. Workload.All.Select(workload => workload.Name)]);
-    private static readonly Option<string[]> Against = Several("--against", "the commits or built checkouts to compare with");
+    private static readonly Option<string[]> Against = Several("--against", "VERSION", "the commits or built checkouts to compare with");
     private static readonly Option<int?> Rounds = AtLeast(2, "--rounds", "how many rounds count (5)");
     private static readonly Option<int?> Tolerate = AtLeast(
         1,
@@ -56,6 +62,7 @@ internal static class BenchmarkCommand
             Quick,
             Full,
             Only,
+            List,
             Soak,
             Resume,
             Compare,
@@ -72,7 +79,10 @@ internal static class BenchmarkCommand
     {
         try
         {
-            if (Given(parsed, Compare, Against).Any())
+            var compares = Given(parsed, Compare, Against).Any();
+            if (parsed.GetValue(List))
+                Console.WriteLine(string.Join(' ', compares ? [] : GroupsOf(parsed)));
+            else if (compares)
                 await CompareAsync(parsed, cancellationToken);
             else
                 await MeasureAsync(parsed, cancellationToken);
@@ -88,9 +98,7 @@ internal static class BenchmarkCommand
     private static async Task MeasureAsync(ParseResult parsed, CancellationToken cancellationToken)
     {
         var effort = EffortOf(parsed);
-        var groups = parsed.GetValue(Only) is { Length: > 0 } some ? some : Suite.Groups;
-        if (effort.IsGlance)
-            groups = [.. groups.Intersect(Glance.Groups)];
+        var groups = GroupsOf(parsed);
         if (parsed.GetValue(Rows) is { } file)
         {
             var report = new Report();
@@ -127,6 +135,12 @@ internal static class BenchmarkCommand
             throw new BenchmarkException($"not all rounds counted for {string.Join(", ", dropped)}");
     }
 
+    private static string[] GroupsOf(ParseResult parsed)
+    {
+        var groups = parsed.GetValue(Only) is { Length: > 0 } some ? some : Suite.Groups;
+        return [.. parsed.GetValue(AtGlance) ? groups.Intersect(Glance.Groups) : groups];
+    }
+
     private static Effort EffortOf(ParseResult parsed)
     {
         var effort = Effort.Of(parsed.GetValue(Quick), parsed.GetValue(Full));
@@ -144,10 +158,11 @@ internal static class BenchmarkCommand
             parsed.GetResult(option) is { Implicit: false } given ? given.Tokens.Select(token => token.Value).Prepend(option.Name) : []
         );
 
-    private static Option<string[]> Several(string name, string description) =>
+    private static Option<string[]> Several(string name, string? value, string description) =>
         new(name)
         {
             Description = description,
+            HelpName = value,
             AllowMultipleArgumentsPerToken = true,
             Arity = ArgumentArity.OneOrMore,
         };
