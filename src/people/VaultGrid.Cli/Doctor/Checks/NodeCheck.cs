@@ -58,7 +58,11 @@ internal static class NodeCheck
         {
             "retired" => Finding.Ok(subject, "retired"),
             "detached" => Finding.Warning(subject, "down", Start),
-            "held" => Finding.Failed(subject, "suspended", "start the cluster's other nodes; approve a restore only once you know the cause"),
+            "held" => Finding.Failed(
+                subject,
+                "suspended",
+                "start the cluster's other nodes; approve a restore only once you know the cause"
+            ),
             _ => Finding.Warning(
                 subject,
                 $"{node.Phase}, and no member yet",

@@ -7,7 +7,7 @@ namespace VaultGrid.Cli.Keys;
 internal sealed class KeyUnfreezeCommand()
     : ExistingKeyVerb(
         "unfreeze",
-        "Write the request to lift a freeze; open requests and backups stay good",
+        "Write the request to lift a freeze; open requests and a shared key's backups stay good",
         "vaultgrid key unfreeze funds --out lift.json",
         only: null
     )
