@@ -23,7 +23,8 @@ internal sealed class EventStore(ISqlTables tables, IGrainStorageSerializer seri
     private static readonly Refusal Unknown = new(
         RefusalCode.CursorUnknown,
         "this feed never had the cursor's event: the grid's database was restored from a backup, or the cursor is another grid's; "
-            + "read again without 'after', skip the ids that you know, and compare your books with the listings"
+            + "read again without 'after', skip the deposits and payments that you have booked, "
+            + "and compare your books with the listings"
     );
 
     private static readonly Refusal Expired = new(

@@ -190,7 +190,7 @@ internal static class Hints
                 "'vaultgrid wallet status ACCOUNT ID --out FILE' writes the transaction that waits; sign that with the account's key",
             RefusalCode.WalletLimit => "'vaultgrid wallet history ACCOUNT' shows which payments are under way",
             RefusalCode.CursorUnknown or RefusalCode.CursorExpired =>
-                "run 'vaultgrid events' without --after, skip the ids that you know, and compare your books with the listings (docs/build/events.md)",
+                "run 'vaultgrid events' without --after, skip the deposits and payments that you have booked, and compare your books with the listings (docs/build/events.md)",
             RefusalCode.WebhookConflict => "'vaultgrid webhook list' shows your webhooks; choose another name, or remove a webhook",
             RefusalCode.WebhookSignature => "verify the body's exact bytes with the webhook's newest secret, and compare the clocks",
             RefusalCode.TrustSignature => "somebody changed the Trust, or signed another; compare hashes with 'vaultgrid trust show'",
