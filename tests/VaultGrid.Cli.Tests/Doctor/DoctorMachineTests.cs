@@ -167,7 +167,7 @@ public sealed class DoctorMachineTests(DoctorGrid grid) : DoctorTest(grid)
 
         var checks = (await User.ExamineAsync("")).Sites[0];
 
-        checks.Has("nodes", "failed node 1/1: held");
+        checks.Has("nodes", "failed node 1/1: suspended");
         checks.Has("alarms", "ok node 1/1:", "warning node 1/2: 1 of 3 failed checks", "failed node 1/3: no more sessions with 2/1");
         checks.Has("keys", "warning key 1/treasury: missing, or under an older policy, on 1/3", "ok key 2/treasury:");
 

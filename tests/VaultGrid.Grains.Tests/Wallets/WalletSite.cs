@@ -90,7 +90,7 @@ public sealed class WalletSite : IAsyncLifetime
                 AccountTimers.Attach(services);
                 services
                     .AddSingleton<ILoggerProvider>(UnlistedMoves)
-                    .AddSingleton<FailingTables>()
+                    .AddSingleton(provider => new FailingTables(provider.GetRequiredService<SqliteWalletTables>()))
                     .AddSingleton<IWalletStore>(provider =>
                         ActivatorUtilities.CreateInstance<WalletStore>(provider, provider.GetRequiredService<FailingTables>())
                     );
