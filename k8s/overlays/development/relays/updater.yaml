@@ -175,7 +175,7 @@ spec:
         app.kubernetes.io/name: updater
         vaultgrid.io/part: updater
       annotations:
-        checksum/files: 7fa64d0f0d6de484f2263df609006612b72d96f3ac7589625815ab7fcaa3aa69
+        checksum/files: f8ae6a9d38b1c7179479425a7b6e23d9d9da72e5255240aced9bacd275ca9fb9
     spec:
       serviceAccountName: updater
       automountServiceAccountToken: true

@@ -177,7 +177,7 @@ spec:
         app.kubernetes.io/name: updater
         vaultgrid.io/part: updater
       annotations:
-        checksum/files: c55df6e8072dff8e8c3c10202994c9086a5380566835a2a37ecd108bf53c4ce6
+        checksum/files: aace8766187b3a3cd2e5a43b294f40727cff9a03001f96aba21258df89fd3888
     spec:
       serviceAccountName: updater
       automountServiceAccountToken: true
