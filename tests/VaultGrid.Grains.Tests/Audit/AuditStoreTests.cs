@@ -68,6 +68,18 @@ public abstract class AuditStoreTests
     }
 
     [Fact]
+    public async Task A_log_that_went_back_is_a_passing_fault_and_a_gap_in_it_is_not()
+    {
+        var store = await FilledAsync();
+        var tree = new AuditTree(store, Cluster);
+        var size = (await store.LoadAsync(Cluster, Cancellation)).Size;
+        Assert.True((await Assert.ThrowsAnyAsync<Exception>(() => tree.RootAsync(size + 1, Cancellation))).MayPass());
+
+        await TamperAsync("DELETE FROM audit_batch WHERE position = 7");
+        await Assert.ThrowsAsync<InvalidOperationException>(() => tree.RootAsync(16, Cancellation));
+    }
+
+    [Fact]
     public async Task What_was_changed_in_the_table_is_found()
     {
         var store = await FilledAsync();

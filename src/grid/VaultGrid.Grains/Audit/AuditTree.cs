@@ -1,3 +1,4 @@
+using Orleans.Storage;
 using VaultGrid.Crypto.Merkle;
 
 namespace VaultGrid.Grains.Audit;
@@ -65,16 +66,25 @@ public sealed class AuditTree(IAuditStore store, ClusterId cluster)
     {
         var above = level % TileLevels;
         var (first, count) = (index << above, 1 << above);
-        var below =
-            level < TileLevels
-                ? await LeavesAsync(first, count, cancellationToken)
-                : await store.NodesAsync(cluster, level - above, first, count, cancellationToken);
+        var below = await ReadAsync();
         if (below.Count != count)
-            throw new InvalidOperationException($"The audit log of cluster {cluster} lacks rows of level {level - above} from {first} on.");
+        {
+            // A failover takes the log's size with its last rows, and the next merge brings both back. Any other gap stays.
+            var lack = $"The audit log of cluster {cluster} lacks rows of level {level - above} from {first} on.";
+            var hasGoneBack = (await store.LoadAsync(cluster, cancellationToken)).Size < (index + 1) << level;
+            var isPassing = hasGoneBack || (await ReadAsync()).Count == count;
+            throw isPassing ? new InconsistentStateException(lack) : new InvalidOperationException(lack);
+        }
+
         var tree = new MerkleAccumulator();
         foreach (var hash in below)
             tree.Append(hash);
         return tree.Root;
+
+        Task<IReadOnlyList<Hash256>> ReadAsync() =>
+            level < TileLevels
+                ? LeavesAsync(first, count, cancellationToken)
+                : store.NodesAsync(cluster, level - above, first, count, cancellationToken);
     }
 
     private async Task<IReadOnlyList<Hash256>> LeavesAsync(ulong first, int count, CancellationToken cancellationToken)
