@@ -44,6 +44,7 @@ internal sealed class DepositRows(IGrainStorageSerializer serializer)
             .. change.Blocks.Select(block => KeptOf(change.State.Chain, block)),
             .. BlocksOf(change.State),
             .. change.Addresses.Select(Of),
+            .. change.Payers.Select(payer => WalletStore.Insert(payer.Account, payer.Place, serializer)),
             .. change.Movements.Select(Of),
             .. change.Cases.Select(deposit => ScreeningStore.Put(deposit, serializer)),
             .. from lost in change.Movements

@@ -20,7 +20,7 @@ internal sealed class SweepStore(ISqlTables tables, IGrainStorageSerializer seri
             ORDER BY number LIMIT 1) IS NULL
         """;
 
-    public Task<bool> AddAsync(Sweep sweep) =>
+    public Task<bool> AddAsync(Sweep sweep, DepositPayer? payer = null) =>
         tables.TryWriteAsync(
             new(
                 """
@@ -33,6 +33,7 @@ internal sealed class SweepStore(ISqlTables tables, IGrainStorageSerializer seri
                 Record(sweep)
             ),
             [
+                .. payer is null ? [] : new[] { WalletStore.Insert(payer.Account, payer.Place, serializer) },
                 .. sweep.Deposits.Select(id => new SqlStatement(
                     "UPDATE wallet_movement SET sweep = @number WHERE id = @id",
                     ("@number", sweep.Number),

@@ -37,21 +37,21 @@ internal sealed class WalletStore(ISqlTables tables, IGrainStorageSerializer ser
         SqlInsert.KeepFirst
     );
 
-    public Task AddAsync(WalletAccount account, string place) =>
-        tables.TryWriteAsync(
-            new(
-                """
-                INSERT INTO wallet_account (name, place, hidden, version, record) VALUES (@name, @place, @hidden, 0, @record)
-                ON CONFLICT DO NOTHING
-                """,
-                ("@name", account.Name),
-                ("@place", place),
-                ("@hidden", account.Parent is not null),
-                Record(account)
-            ),
-            [],
-            CancellationToken.None
+    /// <summary>Adds an account, unless its name or place is taken.</summary>
+    public static SqlStatement Insert(WalletAccount account, string place, IGrainStorageSerializer serializer) =>
+        new(
+            """
+            INSERT INTO wallet_account (name, place, hidden, version, record) VALUES (@name, @place, @hidden, 0, @record)
+            ON CONFLICT DO NOTHING
+            """,
+            ("@name", account.Name),
+            ("@place", place),
+            ("@hidden", account.Parent is not null),
+            ("@record", serializer.Serialize(account).ToArray())
         );
+
+    public Task AddAsync(WalletAccount account, string place) =>
+        tables.TryWriteAsync(Insert(account, place, serializer), [], CancellationToken.None);
 
     public async Task<WalletAccount?> CommitAsync(AccountChange change)
     {

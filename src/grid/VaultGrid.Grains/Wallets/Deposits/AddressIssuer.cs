@@ -127,7 +127,7 @@ internal sealed class AddressIssuer(
             return null;
         if (!(await DeriverAsync(cancellationToken)).Then(derive => derive([("", index)])).Is(out var derived, out var refusal))
             return refusal;
-        await accounts.AddPayerAsync(account, derived[0].Address, derived[0].Path);
+        await new DepositPayer(account, derived[0].Address, derived[0].Path).StoreAsync(accounts);
         return null;
     }
 

@@ -27,6 +27,9 @@ public sealed class WatchChange(ChainWatchState before, DateTimeOffset now)
     /// <summary>An account's own addresses, which are watched from now on.</summary>
     public IReadOnlyList<WatchedAddress> Addresses { get; internal set; } = [];
 
+    /// <summary>The accounts from which refused deposits can be returned. Those that exist stay as they are.</summary>
+    public IReadOnlyList<DepositPayer> Payers { get; internal set; } = [];
+
     /// <summary>New and changed movements. Of two with one id, the later counts.</summary>
     public IReadOnlyList<Movement> Movements => _movements;
 

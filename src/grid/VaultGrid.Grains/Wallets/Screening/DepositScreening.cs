@@ -100,11 +100,11 @@ internal sealed class DepositScreening(IDepositStore store, IWalletStore account
 
         // Its return is ordered from there.
         if (!verdict.Clears && deposit.Payer() != deposit.Account)
-            await accounts.AddPayerAsync(
-                (await accounts.FindAccountAsync(deposit.Account, cancellationToken)).StillStored(),
-                deposit.Address,
-                deposit.Path
-            );
+        {
+            var parent = (await accounts.FindAccountAsync(deposit.Account, cancellationToken)).StillStored();
+            change.Payers = [.. change.Payers, new DepositPayer(parent, deposit.Address, deposit.Path)];
+        }
+
         deposit = deposit with { Screening = next };
         deposit =
             next.State == screening.State ? change.Amend(deposit) : change.Screen(await ReviseFreezeAsync(deposit, cancellationToken));

@@ -5,8 +5,8 @@ namespace VaultGrid.Grains.Wallets;
 /// <summary>Sweeps, and the queue of final deposits that belong to none.</summary>
 public interface ISweepStore
 {
-    /// <summary>Adds a sweep and takes its deposits from the queue. False where another sweep has taken its number.</summary>
-    Task<bool> AddAsync(Sweep sweep);
+    /// <summary>Adds a sweep with its payer, and takes its deposits from the queue. False where its number is taken.</summary>
+    Task<bool> AddAsync(Sweep sweep, DepositPayer? payer = null);
 
     /// <summary>Stores a sweep's change, unless it has ended. One that fails gives its deposits back to the queue.</summary>
     Task ChangeAsync(Sweep sweep);

@@ -62,7 +62,8 @@ internal sealed class SweepPass(
                 continue;
             if (await OpenAsync(candidate, number + 1, cancellationToken) is not { } sweep)
                 continue;
-            if (!await store.AddAsync(sweep))
+            var payer = sweep.Payer == Account ? null : new DepositPayer(terms.Account, sweep.From!, sweep.Path!);
+            if (!await store.AddAsync(sweep, payer))
                 return new Refusal(RefusalCode.GridUnavailable, $"another silo has just swept '{Account}'; the order may be repeated");
             number++;
             begun.Add(sweep);

@@ -57,7 +57,7 @@ internal sealed class EvmSweeps(
                 return null;
         }
 
-        var payer = await stores.Wallet.AddPayerAsync(terms.Account, first.Address, MovedAddresses.PathOf(first.Path, terms.Account, link));
+        var payer = new DepositPayer(terms.Account, first.Address, MovedAddresses.PathOf(first.Path, terms.Account, link)).Account;
         return sweep with { Payer = payer.Name, From = payer.Address, Path = payer.Path, LeftOut = kept.IsZero ? null : asset.Words(kept) };
     }
 
@@ -97,7 +97,13 @@ internal sealed class EvmSweeps(
             FeeCeiling = link.Coin.Format(ceiling),
         }.Within(new SweepStep(sweep.Id, terms.To == account.Address ? account.Path : null, []), time.GetUtcNow());
         sweep = sweep with { State = SweepState.Moving, Detail = null };
-        return await payments.OrderAsync(sweep.Payer, transfer, cancellationToken) is { } refused ? sweep.Refused(refused, topUp) : sweep;
+        if (await payments.OrderAsync(sweep.Payer, transfer, cancellationToken) is not { } refused)
+            return sweep;
+
+        // 0.4.0 stored the payer in a commit of its own, which a failover may have taken. The next pass orders again.
+        if (refused.Code == RefusalCode.ResourceUnknown)
+            await new DepositPayer(account, sweep.From!, sweep.Path!).StoreAsync(stores.Wallet);
+        return sweep.Refused(refused, topUp);
     }
 
     private static EthereumAddress AddressOf(string address) => EthereumAddress.Parse(address).Value;
