@@ -207,6 +207,7 @@ public sealed class PaymentFaultTests(WalletSite site) : WalletTests(site)
     public async Task Two_activations_of_an_account_hand_out_each_nonce_and_each_id_once()
     {
         var account = await Site.OpenAsync();
+        var turns = new ConcurrentExclusiveSchedulerPair().ExclusiveScheduler;
         var (twin, _) = await TwinAsync(account);
         for (var round = 0; round < 3; round++)
         {
@@ -221,8 +222,17 @@ public sealed class PaymentFaultTests(WalletSite site) : WalletTests(site)
         await account.UntilAsync(payments[0].Id, Final);
         Assert.Equal("9", await account.ReceivedAsync());
 
-        async Task AtTwinAsync(string id) =>
-            Assert.Null((await twin.OrderAsync(new OrderPayment(id, account.Payee, "1", VaultSite.Caller), Cancellation)).Refusal);
+        async Task AtTwinAsync(string id)
+        {
+            var order = new OrderPayment(id, account.Payee, "1", VaultSite.Caller);
+            var answer = Task.Factory.StartNew(
+                () => twin.AnswerAsync(() => twin.OrderAsync(order, Cancellation), _ => false),
+                Cancellation,
+                default,
+                turns
+            );
+            Assert.Null((await answer.Unwrap()).Refusal);
+        }
     }
 
     private async Task<(AccountDesk Desk, AccountLedger Ledger)> TwinAsync(TestAccount account)

@@ -293,7 +293,9 @@ internal sealed partial class AccountDesk
         );
 
         Payment? made = null;
-        var added = await _ledger.AddAsync(order.Id, () => _ledger.Room > 0 ? Make().Then<Payment>(payment => made = payment) : NoRoom());
+        var added = await _ledger.AddAsync(order.Id, () =>
+            _ledger.WhyNoPlace() ?? (_ledger.Room > 0 ? Make().Then<Payment>(payment => made = payment) : NoRoom())
+        );
         return added.Is(out var stored, out _) && ReferenceEquals(stored, made)
             ? await YieldToSiblingsAsync(stored, cancellationToken)
             : added;

@@ -102,7 +102,7 @@ internal sealed partial class AccountDesk
             return refusal;
 
         WrittenBatch? written = null;
-        refusal = await _ledger.AddBatchAsync(order.Id, () => make().Then(WithinLimit));
+        refusal = await _ledger.AddBatchAsync(order.Id, () => _ledger.WhyNoPlace() ?? make().Then(WithinLimit));
         return refusal ?? (written is null ? null : await YieldToSiblingsAsync(written, cancellationToken));
 
         Outcome<WrittenBatch> WithinLimit(WrittenBatch made)

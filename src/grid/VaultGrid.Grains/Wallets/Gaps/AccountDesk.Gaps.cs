@@ -132,7 +132,8 @@ internal sealed partial class AccountDesk
 
     private Task<Outcome<Payment>> AddFillerAsync(string id, ulong nonce, Outcome<Func<Outcome<Payment>>> prepared) =>
         _ledger.AddAsync(id, () =>
-            prepared
+            _ledger.WhyNoPlace()
+            ?? prepared
                 .Then(make => make())
                 .Then<Payment>(filler =>
                     filler.Nonce == nonce ? filler : new Refusal(RefusalCode.GridUnavailable, "a payment has taken the nonce")

@@ -65,7 +65,11 @@ internal sealed partial class PaymentSigning
         if (await strangers.HoldAsync(payment) is { } held)
             return held;
         await MakeRoomAsync(payment.Id, _ => true, cancellationToken);
-        var placed = await ledger.ChangeAsync(payment.Id, current => current.GivesWay ? Placed(current, place()) : current);
+        var placed = await ledger.ChangeAsync(payment.Id, current =>
+            current.GivesWay && ledger.WhyNoPlace() is null ? Placed(current, place()) : current
+        );
+        if (placed.GivesWay && !placed.HasEnded())
+            return LedgerWords.Overtaken;
         if (!await ledger.Siblings.HaveNonceOfAsync(placed))
             return placed;
 

@@ -3,7 +3,7 @@ namespace VaultGrid.Grains.Wallets;
 /// <content>What the account has noted before it answers, and what it takes back from its ledger.</content>
 internal sealed partial class AccountDesk
 {
-    private const int AnswerTries = 3;
+    private const int AnswerTries = 8;
 
     /// <summary>Null for a deposit address, which has no ledger of its own.</summary>
     public LedgerKeeper? Keeper => _notes as LedgerKeeper;
@@ -48,6 +48,8 @@ internal sealed partial class AccountDesk
             var surprises = _ledger.Surprises;
             var outcome = await command();
             var shown = outcome.Is(out var answer, out var refusal) ? PaymentsOf(answer) : [];
+            if (refusal == LedgerWords.Overtaken)
+                continue;
             var untold = await TellAsync();
             var saysNo = refusal is null ? shown.Any(_ledger.Account.SaysUnpaid) : isNo(refusal.Code);
             if (saysNo && await ConfirmAsync() is { } unread)

@@ -18,6 +18,12 @@ internal sealed partial class AccountLedger
     /// <summary>True while a draft belongs to the row, as far as the last commit or reading has shown.</summary>
     public bool Has(LedgerDraft draft) => _isCurrent && Draft == draft;
 
+    /// <summary>
+    /// Why no nonce or coin may be handed out now. Asked under the lock: the row may have been loaded anew since the command began, from
+    /// a database that has forgotten who holds them.
+    /// </summary>
+    public Refusal? WhyNoPlace() => Draft is { IsRead: true, State.IsBehind: false } ? null : LedgerWords.Overtaken;
+
     public bool IsUnderWay(Payment payment) => _underWay.ById.ContainsKey(payment.Id);
 
     /// <summary>Commits a draft by itself. False where it is no longer the row's.</summary>

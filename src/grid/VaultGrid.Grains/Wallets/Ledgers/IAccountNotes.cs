@@ -16,16 +16,14 @@ internal interface IAccountNotes
 /// <summary>A deposit address shares the ledger of the account that gave it out.</summary>
 internal sealed class ParentsNotes(IGrainFactory grains, AccountLedger row) : IAccountNotes
 {
-    private LedgerDraft? _read;
-
-    public async Task<Refusal?> CatchUpAsync() => _read == row.Draft ? null : await ConfirmAsync();
+    public async Task<Refusal?> CatchUpAsync() => row.Draft.IsRead ? null : await ConfirmAsync();
 
     public async Task<Refusal?> ConfirmAsync()
     {
         var loaded = row.Draft;
         var refusal = (await grains.Account(row.Account.Parent!).ConfirmAsync(CancellationToken.None)).Refusal?.ToRefusal();
         if (refusal is null)
-            _read = loaded;
+            loaded.IsRead = true;
         return refusal;
     }
 

@@ -22,7 +22,6 @@ internal sealed class LedgerKeeper(
 
     private readonly GrainLock _lock = new();
     private LedgerLog? _log;
-    private LedgerDraft? _read;
     private Task<Refusal?>? _catchingUp;
     private Task<Refusal?>? _tending;
 
@@ -39,7 +38,7 @@ internal sealed class LedgerKeeper(
     public Task<Refusal?> CatchUpAsync() => CatchUpAsync(Patience);
 
     public async Task<Refusal?> CatchUpAsync(TimeSpan patience) =>
-        _read == row.Draft && State is { IsBehind: false, IsMoving: false }
+        row.Draft.IsRead && State is { IsBehind: false, IsMoving: false }
             ? null
             : await WithinAsync(UnderWay.Share(ref _catchingUp, Reading.AskAsync), patience);
 
@@ -98,9 +97,9 @@ internal sealed class LedgerKeeper(
             return unbegun;
         if (log.Exists && await refill.RunAsync(log, leads) is { } behind)
             return behind;
-        if (!log.Exists && !(leads && _read == log.Draft) && await refill.FromJournalAsync(log.Draft) is { } unread)
+        if (!log.Exists && !(leads && log.Draft.IsRead) && await refill.FromJournalAsync(log.Draft) is { } unread)
             return unread;
-        _read = log.Draft;
+        log.Draft.IsRead = true;
         return row.Has(log.Draft) ? null : LedgerWords.Overtaken;
     }
 

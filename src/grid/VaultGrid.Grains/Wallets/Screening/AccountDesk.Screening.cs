@@ -49,9 +49,12 @@ internal sealed partial class AccountDesk
     {
         if (payment.Screening is not { State: ScreeningState.Cleared, Verdicts: [.., { IsReview: true }] })
             return payment;
-        return (await PlaceClearedAsync(payment, fillsGaps: false, cancellationToken)).Is(out var placed, out _)
-            ? placed
-            : await _ledger.GetAsync(payment.Id);
+        var outcome = await PlaceClearedAsync(payment, fillsGaps: false, cancellationToken);
+
+        // No poll would try again.
+        if (outcome.Refusal == LedgerWords.Overtaken && await HoldAsync() is null)
+            outcome = await PlaceClearedAsync(await _ledger.GetAsync(payment.Id), fillsGaps: false, cancellationToken);
+        return outcome.Is(out var placed, out _) ? placed : await _ledger.GetAsync(payment.Id);
     }
 
     // Only while its caller or a reviewer is here to sign: later payments wait for it from now on.
@@ -85,7 +88,11 @@ internal sealed partial class AccountDesk
         if (await _strangerGate.HoldAsync(payment) is { } held)
             return held;
         await _signing.MakeRoomAsync(payment.Id, _ => true, cancellationToken);
-        payment = await _ledger.ChangeAsync(payment.Id, current => current.IsInquiry() ? _screening.Begin(place(current)) : current);
+        payment = await _ledger.ChangeAsync(payment.Id, current =>
+            current.IsInquiry() && _ledger.WhyNoPlace() is null ? _screening.Begin(place(current)) : current
+        );
+        if (payment.IsInquiry())
+            return LedgerWords.Overtaken;
         return (await YieldToSiblingsAsync(payment, cancellationToken)).Is(out payment!, out refusal)
             ? await ScreenAsync(payment, cancellationToken)
             : refusal;

@@ -8,6 +8,9 @@ internal sealed class LedgerDraft(LedgerState stored)
 {
     public LedgerState State { get; set; } = stored;
 
+    /// <summary>True once the ledger was taken in. Until then the row may lack payments.</summary>
+    public bool IsRead { get; set; }
+
     /// <summary>The notes that the database may lack.</summary>
     public Dictionary<NotePlace, LedgerRecord> Unsaved { get; } = [];
 
