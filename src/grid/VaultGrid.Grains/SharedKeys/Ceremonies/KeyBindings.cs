@@ -32,7 +32,7 @@ internal sealed class KeyBindings(SharedKeyDesk desk, IGrainFactory grains, KeyV
         return [.. answers.Select(answer => answer.Is(out var opening, out _) ? CurrentPlanOf(opening) : null).OfType<CeremonyPlan>()];
     }
 
-    /// <summary>Null where the holders' plans leave enough of them free, and no restore to other nodes is stuck.</summary>
+    /// <summary>Null where the holders' plans leave enough of them free, and no restore is stuck.</summary>
     public async Task<BindingReport?> FindAsync(List<CeremonyPlan> plans, List<CeremonyPlan> ofOthers, CancellationToken cancellationToken)
     {
         if (plans.Count <= Spare)
@@ -56,14 +56,28 @@ internal sealed class KeyBindings(SharedKeyDesk desk, IGrainFactory grains, KeyV
     // A restore needs no present holder. Its sealed shares fit the lost receiver's, and no refresh overtakes its number.
     private async Task<BindingReport?> FindEndlessRestoreAsync(List<CeremonyPlan> plans, CancellationToken cancellationToken)
     {
-        var agreed = plans
-            .Where(plan => plan.Kind == CeremonyKind.Restore)
-            .GroupBy(plan => plan.Hash())
-            .FirstOrDefault(same => same.Count() > version.Faulty);
-        return agreed is not null && await JudgeAsync(agreed.First(), cancellationToken) is { CanEnd: false, Lost.IsEmpty: false } endless
-            ? endless
-            : null;
+        foreach (var same in plans.Where(plan => plan.Kind == CeremonyKind.Restore).GroupBy(plan => plan.Hash()))
+        {
+            // A single node may lie. But the silo knows by itself that a restore which it carries hasn't ended, as when it was overtaken.
+            var carried = await CarriedAsync(same.First().Request, cancellationToken);
+            var isStuckHere =
+                carried is { Kind: CeremonyKinds.Restore, State: CeremonyReport.Running }
+                && carried.Key == version.Key
+                && IsOverdue(carried);
+            if (!isStuckHere && same.Count() <= version.Faulty)
+                continue;
+            var binding = await JudgeAsync(same.First(), cancellationToken);
+            if (!binding.CanEnd && (isStuckHere || !binding.Lost.IsEmpty))
+                return binding;
+        }
+
+        return null;
     }
+
+    private async Task<CeremonyReport?> CarriedAsync(Hash256 name, CancellationToken cancellationToken) =>
+        (await grains.GetGrain<ICeremonyGrain>(name.ToString()).GetAsync(cancellationToken)).Value;
+
+    private bool IsOverdue(CeremonyReport? carried) => desk.Time.GetUtcNow() - carried?.Started > desk.Options.CeremonyDeadline;
 
     private async Task<List<NodeId>> OthersAsync(CancellationToken cancellationToken)
     {
@@ -91,7 +105,7 @@ internal sealed class KeyBindings(SharedKeyDesk desk, IGrainFactory grains, KeyV
     {
         var name = plan.Request == default ? CeremonyTurn.NameOfRefresh(plan.Version) : plan.Request;
         var members = await MemberCensus.AskAsync(desk, grains, plan, cancellationToken);
-        var carried = (await grains.GetGrain<ICeremonyGrain>(name.ToString()).GetAsync(cancellationToken)).Value;
+        var carried = await CarriedAsync(name, cancellationToken);
         return new BindingReport(name, members.Silent, members.Lost, CanEnd(members, carried));
     }
 
@@ -103,11 +117,10 @@ internal sealed class KeyBindings(SharedKeyDesk desk, IGrainFactory grains, KeyV
             return true;
 
         // Everybody who is left answers. A restore is never settled, and no other request carries it on.
-        var isOverdue = desk.Time.GetUtcNow() - carried?.Started > desk.Options.CeremonyDeadline;
         if (members.Plan.Kind == CeremonyKind.Restore)
-            return members.Lost.IsEmpty && !isOverdue && carried is { State: not CeremonyReport.Failed };
+            return members.Lost.IsEmpty && !IsOverdue(carried) && carried is { State: not CeremonyReport.Failed };
 
         // A holder that was away can't join a plan that names a replaced device, so the settlement may lack it for good.
-        return members.Lost.IsEmpty || !isOverdue;
+        return members.Lost.IsEmpty || !IsOverdue(carried);
     }
 }
