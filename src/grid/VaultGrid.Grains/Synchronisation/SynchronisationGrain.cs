@@ -115,7 +115,7 @@ internal sealed partial class SynchronisationGrain(
     {
         try
         {
-            await _strays.FindAsync(GrainFactory, reports, CancellationToken.None);
+            await _strays.FindAsync(GrainFactory, reports, time.GetUtcNow(), CancellationToken.None);
 
             // Only other sites know of a key whose share here is lost, or was never made.
             if (shared.Sites.All.IsEmpty || time.GetUtcNow().IsWithin(shared.SiteOptions.CheckEvery, _askedSites))
