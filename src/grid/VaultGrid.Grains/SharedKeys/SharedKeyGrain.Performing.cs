@@ -34,7 +34,8 @@ internal sealed partial class SharedKeyGrain
         CancellationToken cancellationToken
     )
     {
-        if (IsAcrossSites(key))
+        // A fresh device that is shown an old version, by a database that went back, may find no way from there to the one in force.
+        if (IsAcrossSites(key) || document.Request is RepairShareRequest)
             key = (await CatchUpAsync(key, cancellationToken)).Key;
         if (IsAcrossSites(key) && document.Request is ChangePolicyRequest)
             await AwaitTurnAsync(command, key, cancellationToken);
@@ -216,7 +217,7 @@ internal sealed partial class SharedKeyGrain
     private async Task IntroduceAsync(KnownKey key, NodeId node, PerformOnShares replacement, CancellationToken cancellationToken)
     {
         await RenewVoucherAsync(cancellationToken);
-        await BringVersionsAsync(Known().Value, node, replacement, cancellationToken);
+        _ = await OfferVersionsAsync(Known().Value, node, replacement, cancellationToken);
         foreach (var earlier in kept.State.Replacements.Where(command => SharedKeyState.ReplacedBy(command) != node))
             _ = await CarryOutLateAsync(earlier, node, key, cancellationToken);
     }
@@ -284,13 +285,13 @@ internal sealed partial class SharedKeyGrain
         (await desk.AskAsync(GrainFactory, node, new StatusCall(), cancellationToken)).Is(out var status, out _)
         && status.Phase == EnclavePhase.Retired;
 
-    // The newest first: who knows nothing of the key needs no other, and learns of no device that was replaced since. Who missed several
-    // gets them in their order.
     // True where the node knows the newest then, or has deleted the key.
-    private Task<bool> BringVersionsAsync(KnownKey key, NodeId node, CancellationToken cancellationToken) =>
-        BringVersionsAsync(key, node, null, cancellationToken);
+    private async Task<bool> BringVersionsAsync(KnownKey key, NodeId node, CancellationToken cancellationToken) =>
+        await OfferVersionsAsync(key, node, null, cancellationToken) is null or { Code: RefusalCode.KeyUnknown };
 
-    private async Task<bool> BringVersionsAsync(
+    // The newest first: who knows nothing of the key needs no other, and learns of no device that was replaced since. Who missed several
+    // gets them in their order. Answers why the node has not taken the newest.
+    private async Task<Refusal?> OfferVersionsAsync(
         KnownKey key,
         NodeId node,
         PerformOnShares? replacement,
@@ -299,7 +300,7 @@ internal sealed partial class SharedKeyGrain
     {
         var versions = kept.State.Versions;
         if (versions.IsEmpty)
-            return false;
+            return new Refusal(RefusalCode.GridUnavailable, "the grid has no version of the key to bring");
         var brought = 0;
         var refusal = await BringAsync(key, node, versions[^1], cancellationToken);
         if (refusal is not null && !IsOver(refusal) && (IsAcrossSites(key) || key.WasRestored))
@@ -317,7 +318,7 @@ internal sealed partial class SharedKeyGrain
 
         if (brought > 0)
             LogBrought(logger, node, brought, key.Birth.KeyId);
-        return refusal is null || refusal.Code == RefusalCode.KeyUnknown;
+        return refusal;
 
         // With the key's evidence beside a version only a deleted key is unknown.
         static bool IsOver(Refusal refusal) => refusal.Code is RefusalCode.EnclaveDetached or RefusalCode.KeyUnknown;

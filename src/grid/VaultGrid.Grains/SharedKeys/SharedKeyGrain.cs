@@ -155,7 +155,7 @@ internal sealed partial class SharedKeyGrain(
     {
         if (!(await FindCurrentAsync(cancellationToken)).Is(out var key, out var refusal))
             return refusal;
-        await BringVersionsAsync(key, node, cancellationToken);
+        var untaken = await OfferVersionsAsync(key, node, null, cancellationToken);
         await BringReplacementsAsync(key, node, cancellationToken);
         var name = Hash256.Of("repair-ceremony", [.. key.Version.Hash().AsSpan(), .. System.Text.Encoding.ASCII.GetBytes(node.ToString())]);
 
@@ -170,15 +170,19 @@ internal sealed partial class SharedKeyGrain(
         );
         var wasHeld = await HoldsAsync(node, key, cancellationToken);
         var held = await GrainFactory.GetGrain<ICeremonyGrain>(name.ToString()).RunAsync(order, cancellationToken);
+        if (wasHeld || held.Value is not { State: CeremonyReport.Failed } failed)
+            return held;
 
         // What counts is that the missing share is there, whoever else had it repaired meanwhile.
-        return !wasHeld && held.Value is { State: CeremonyReport.Failed } failed && await HoldsAsync(node, key, cancellationToken)
-            ? failed with
-            {
-                State = CeremonyReport.Done,
-                Refusal = null,
-            }
-            : held;
+        if (await HoldsAsync(node, key, cancellationToken))
+            return failed with { State = CeremonyReport.Done, Refusal = null };
+        if (untaken?.Code is not (RefusalCode.StateStale or RefusalCode.SessionMismatch) || failed.Refusal is null)
+            return held;
+
+        // Too few of the version's voters are known to the node. Only a restore needs none.
+        var why =
+            $"node {node} can't verify version {key.Version.Number}; if that lasts, restore the key from its backup ({untaken.Detail})";
+        return failed with { Refusal = failed.Refusal with { Detail = why } };
     }
 
     private async Task<bool> HoldsAsync(NodeId node, KnownKey key, CancellationToken cancellationToken) =>
