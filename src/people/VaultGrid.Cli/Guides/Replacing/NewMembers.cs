@@ -12,6 +12,8 @@ namespace VaultGrid.Cli.Guides.Replacing;
 /// <param name="admins">The administrators' policy in force; null until the folder says.</param>
 internal sealed class NewMembers(Turn turn, IReadOnlyList<NodeId> replaced, NewNodes nodes, KeyPolicy? admins)
 {
+    private const string Rebuild = "if the whole cluster is lost, run 'vaultgrid grid rebuild'";
+
     public Motion Motion => new(Name, $"the new device key of node {string.Join(", ", replaced)}", CommandAsync, IsAsPlanned);
 
     private ClusterId Cluster => replaced[0].Cluster;
@@ -21,15 +23,14 @@ internal sealed class NewMembers(Turn turn, IReadOnlyList<NodeId> replaced, NewN
     /// <summary>The record in force, on the grid's word. Ends the command unless it lists the nodes and a survivor.</summary>
     public async Task<MembershipRecord> InForceAsync()
     {
-        const string rebuild = "if the whole cluster is lost, run 'vaultgrid grid rebuild'";
         var record = MembershipInForce.Newest(await turn.Run.Grid.GetClusterRecordsAsync(Cluster, turn.Run.Cancellation).OrEnd());
         if (record is { Devices: null })
             throw CommandEndedException.Usage($"cluster {Cluster} names no device keys", "run 'vaultgrid cluster pin' first");
         if (replaced.Where(node => record?.DeviceOf(node) is null).ToList() is [var stranger, ..])
-            throw CommandEndedException.Usage($"the grid shows no node {stranger} among the members of cluster {Cluster}", rebuild);
+            throw CommandEndedException.Usage($"the grid shows no node {stranger} among the members of cluster {Cluster}", Rebuild);
         return record!.Nodes.Length > replaced.Count
             ? record
-            : throw CommandEndedException.Usage($"no member of cluster {Cluster} would be left to give the new nodes its keys", rebuild);
+            : throw CommandEndedException.Usage($"no member of cluster {Cluster} would be left to give the new nodes its keys", Rebuild);
     }
 
     /// <summary>Brings the nodes into step as far as they can be, and asks them.</summary>
@@ -37,6 +38,10 @@ internal sealed class NewMembers(Turn turn, IReadOnlyList<NodeId> replaced, NewN
     {
         await SynchroniseAsync();
         var status = await turn.Run.Grid.GetClusterAsync(Cluster, turn.Run.Cancellation).OrEnd();
+
+        // New nodes alone would take a second record of a number that a silent or half-admitted node has taken already.
+        if (!status.Nodes.Any(node => node.Phase == "member" || (node.Phase == "held" && !replaced.Contains(node.Node))))
+            throw Behind($"no member of cluster {Cluster} answers", $"start one; {Rebuild}");
         return new ClusterSurvey(Following(await InForceAsync()), status.Nodes, replaced);
     }
 
