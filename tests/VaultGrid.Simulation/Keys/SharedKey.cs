@@ -68,7 +68,24 @@ internal sealed class SharedKey(Estate estate, KeyPolicy first, KeyKind kind, in
             return;
         }
 
-        _beyondRepairSince = null;
+        try
+        {
+            await RepairAsync(told);
+            _beyondRepairSince = null;
+        }
+        catch (SetbackException setback) when (setback.Message.Contains("if that lasts, restore the key", StringComparison.Ordinal))
+        {
+            await RestoreInTimeAsync(told.Nodes);
+        }
+        catch (SetbackException)
+        {
+            _beyondRepairSince = null;
+            throw;
+        }
+    }
+
+    private async Task RepairAsync(ToldKey told)
+    {
         foreach (var (node, lost) in told.Holders.Where(holder => holder.Device != Estate.Devices[holder.Node]))
         {
             await Admins.EnactAsync(Home, Admins.Across(Admins.Papers.ReplaceHolder(Key, node, lost, Estate.Devices[node]), told.Nodes));
@@ -82,7 +99,7 @@ internal sealed class SharedKey(Estate estate, KeyPolicy first, KeyKind kind, in
             await VoidLostSharesAsync();
     }
 
-    /// <summary>The holders have the version in force, and nobody keeps a share of a ceremony.</summary>
+    /// <summary>The holders have the version in force, and nobody keeps another share.</summary>
     public async Task DemandWholeAsync()
     {
         var (version, shares) = ((await ToldKey.AskAsync(Home, Key)).Version, (await StatusAsync()).Holders);
@@ -98,6 +115,13 @@ internal sealed class SharedKey(Estate estate, KeyPolicy first, KeyKind kind, in
             { } bound
         )
             throw new SetbackException($"node {bound.Node} is still bound by a ceremony");
+
+        foreach (var outsider in Estate.Enclaves.ExceptBy(version.Holders.Select(holder => holder.Node), enclave => enclave.Node))
+        {
+            var status = await Estate.SiteOf(outsider.Node).Grid.GetNodeAsync(outsider.Node, default).OrSetback();
+            if (status.Keys.Any(held => held.Key == Key))
+                throw new SetbackException($"node {outsider.Node} has left the holders, and keeps its share");
+        }
     }
 
     protected override async Task UpdateBackupAsync(Site site)

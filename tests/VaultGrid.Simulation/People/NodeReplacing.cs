@@ -29,9 +29,27 @@ internal sealed class NodeReplacing(Estate estate, Site site)
         var nodes = await SurveyAsync();
         if (nodes.All(node => node.Phase == "member"))
             return;
-        await NameDevicesAsync(isFounding: nodes.All(node => node.Phase == "certified" && node.Membership is null));
+        var isFounding = !nodes.Any(node => node.Phase is "member" or "held");
+        if (isFounding)
+            DemandEmpty(nodes);
+        await NameDevicesAsync(isFounding);
         if ((await SurveyAsync()).FirstOrDefault(node => node.Phase != "member") is { } late)
             throw new SetbackException($"node {late.Node} is {late.Phase}");
+    }
+
+    // 'node replace' needs a member, and 'grid rebuild' takes no node that an earlier ceremony has certified.
+    private void DemandEmpty(IReadOnlyList<NodeStatus> nodes)
+    {
+        if (nodes.Any(node => node.Phase != "certified"))
+            throw new SetbackException("no member answers");
+        if (_written?.Next is not { } earlier || (earlier.Number == 1 && estate.DevicesOf(Nodes).Equals(earlier.Devices)))
+            return;
+        if (nodes.All(node => node.Membership is null && earlier.DeviceOf(node.Node) != estate.Devices[node.Node]))
+            return;
+        foreach (var enclave in site.Enclaves)
+            enclave.Kill();
+        estate.Lost.UnionWith(site.Enclaves);
+        throw new SetbackException("no member is left, so all nodes are emptied");
     }
 
     private async Task CertifyAsync(NodeId node)
