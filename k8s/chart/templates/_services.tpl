@@ -52,3 +52,15 @@ Whoever reaches that socket can ask for tokens, so both ends prove that they hav
 - { name: dpk-socket, emptyDir: { medium: Memory, sizeLimit: 1Mi } }
 - { name: dpk-link, secret: { secretName: dpk-link, defaultMode: 288 } } # 0440
 {{- end }}
+
+{{/* The command of the client "agent" or "screener". Its claim keeps what it learns: pins in a copy, and revocations below HOME. */}}
+{{- define "vaultgrid.clientCommand" -}}
+command:
+  - sh
+  - -ec
+  - test -s "$VAULTGRID_PINS" || install -m 600 /run/secrets/{{ . }}/pins.json "$VAULTGRID_PINS"; exec vaultgrid "$@"
+  - sh
+env:
+  - { name: VAULTGRID_PINS, value: /var/lib/{{ . }}/pins.json }
+  - { name: HOME, value: /var/lib/{{ . }} }
+{{- end }}

@@ -52,6 +52,9 @@ public sealed class VaultGridOptions
     /// <value>5 minutes; at most a day.</value>
     public TimeSpan RefreshEvery { get; set; } = TimeSpan.FromMinutes(5);
 
+    /// <inheritdoc cref="VaultGridClientOptions.LearnedDirectory"/>
+    public string? LearnedDirectory { get; set; }
+
     internal Outcome<VaultGridClientOptions> ForClient() =>
         VaultGridClientOptions
             .Of(Address!)
@@ -63,6 +66,7 @@ public sealed class VaultGridOptions
                     Retries = Retries,
                     Connections = Connections,
                     RefreshEvery = RefreshEvery,
+                    LearnedDirectory = LearnedDirectory,
                 }
             );
 }

@@ -96,18 +96,32 @@ public sealed class HostTests(WalletGrid grid) : IDisposable
     }
 
     [Fact]
-    public async Task A_running_host_takes_newer_revocation_lists()
+    public async Task A_running_host_takes_newer_revocation_lists_and_keeps_them_for_its_next_start()
     {
-        using var host = await StartAsync((Section + "RefreshEvery", "00:00:00.5"));
-        var known = host.Services.GetRequiredService<GridConnection>().Authorities;
+        var files = Path.Combine(grid.Local.Ceremony.Directory, "learning");
+        await File.WriteAllTextAsync(files + ".pem", grid.Local.Ceremony.Bundle().Pem, Cancel);
+        (string, string?)[] settings = [(Section + "AuthoritiesFile", files + ".pem"), (Section + "LearnedDirectory", files)];
+        using var host = await StartAsync([.. settings, (Section + "RefreshEvery", "00:00:00.5")]);
         using var leaver = grid.Local.Ceremony.Client("leaver", null);
         _ = grid.Local.Ceremony.Revoke(leaver.Certificate.Identity).Value;
         await grid.Local.Client.PublishAuthoritiesAsync(grid.Local.Ceremony.Bundle(), Cancel).Must();
 
-        var refusal = await Wait.ForAsync("the list", () =>
-            Task.FromResult(known.Verify(leaver.Certificate, CertificateRole.Client, DateTimeOffset.UtcNow).Refusal)
-        );
-        Assert.Equal(RefusalCode.CertificateRevoked, refusal.Code);
+        var taken = await Wait.ForAsync("the list", () => Task.FromResult(RefusalAt(host)));
+        Assert.Equal(RefusalCode.CertificateRevoked, taken.Code);
+
+        // A host that isn't started has asked no relay.
+        var kept = await Wait.ForAsync("the kept list", () =>
+        {
+            using var next = grid.NewHost(settings).Build();
+            return Task.FromResult(RefusalAt(next));
+        });
+        Assert.Equal(RefusalCode.CertificateRevoked, kept.Code);
+
+        Refusal? RefusalAt(IHost asked)
+        {
+            var known = asked.Services.GetRequiredService<GridConnection>().Authorities;
+            return known.Verify(leaver.Certificate, CertificateRole.Client, DateTimeOffset.UtcNow).Refusal;
+        }
     }
 
     private static IWallet Wallet(IHost host) => host.Services.GetRequiredService<IWallet>();

@@ -33,12 +33,7 @@ spec:
       containers:
         - name: agent
           {{- include "vaultgrid.image" (list . "cli") | nindent 10 }}
-          # Pins advance, so the agent keeps its own copy.
-          command:
-            - sh
-            - -ec
-            - test -s "$VAULTGRID_PINS" || install -m 600 /run/secrets/agent/pins.json "$VAULTGRID_PINS"; exec vaultgrid "$@"
-            - sh
+          {{- include "vaultgrid.clientCommand" "agent" | nindent 10 }}
           args:
             - agent
             - --wallet=127.0.0.1:8560
@@ -53,7 +48,6 @@ spec:
             - --sweep
             - {{ $account }}=/etc/agent-sweeps/{{ $account }}
             {{- end }}
-          env: [{ name: VAULTGRID_PINS, value: /var/lib/agent/pins.json }]
           {{- include "vaultgrid.unprivileged" 10004 | nindent 10 }}
           # The kubelet can't reach the pod's loopback. A refusal is an answer too.
           readinessProbe: { exec: { command: [curl, -s, --noproxy, "*", "http://127.0.0.1:8560"] }, periodSeconds: 10, timeoutSeconds: 5 }

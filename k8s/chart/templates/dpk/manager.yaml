@@ -38,6 +38,7 @@ spec:
             {{- range $dpk.extraArgs }}
             - {{ quote . }}
             {{- end }}
+          env: [{ name: HOME, value: /var/lib/dpk }]
           ports:
             - { name: devices, containerPort: 7460 }
             - { name: metrics, containerPort: 9464 }

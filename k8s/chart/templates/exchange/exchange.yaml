@@ -12,6 +12,7 @@ VaultGrid:
     CertificateFile: /run/secrets/exchange/client.pem
     KeyFile: /run/secrets/exchange/client.key
     PassphraseFile: /run/secrets/exchange/passphrase
+    LearnedDirectory: /var/lib/exchange/learned
 Exchange:
   Ledger: /var/lib/exchange/ledger.db
   TokenFile: /run/secrets/exchange/token

@@ -22,12 +22,7 @@ spec:
       containers:
         - name: screener
           {{- include "vaultgrid.image" (list . "cli") | nindent 10 }}
-          # Pins advance, so the screener keeps its own copy.
-          command:
-            - sh
-            - -ec
-            - test -s "$VAULTGRID_PINS" || install -m 600 /run/secrets/screener/pins.json "$VAULTGRID_PINS"; exec vaultgrid "$@"
-            - sh
+          {{- include "vaultgrid.clientCommand" "screener" | nindent 10 }}
           args:
             - screener
             {{- range $screener.keys | default nil | required "screener.keys is empty; name the keys to screen" }}
@@ -43,7 +38,6 @@ spec:
             - --client-cert=/run/secrets/screener/client.pem
             - --client-key=/run/secrets/screener/client.key
             - --passphrase-file=/run/secrets/screener/passphrase
-          env: [{ name: VAULTGRID_PINS, value: /var/lib/screener/pins.json }]
           {{- include "vaultgrid.unprivileged" 10004 | nindent 10 }}
           resources: {{ toJson $screener.resources }}
           volumeMounts:

@@ -10,7 +10,7 @@ namespace VaultGrid.Client;
 /// </summary>
 internal sealed class LearnedFolder(string directory)
 {
-    public static LearnedFolder? At(string? directory) => directory is null ? null : new LearnedFolder(directory);
+    public static LearnedFolder? At(string? directory) => string.IsNullOrEmpty(directory) ? null : new LearnedFolder(directory);
 
     /// <summary>Takes the lists that were kept under the same first Root.</summary>
     /// <returns>False if there are none.</returns>
