@@ -102,3 +102,6 @@ podAntiAffinity:
         labelSelector: { matchLabels: { app.kubernetes.io/name: vault-node } }
         namespaceSelector: { matchLabels: { vaultgrid.io/part: silos } }
 {{- end }}
+
+{{/* Silos with different values here must not keep one wallet together. An image's tag can't tell, since users choose it. */}}
+{{- define "vaultgrid.walletVersion" -}}0.5{{- end }}

@@ -25,9 +25,8 @@
 {{- if and $isNode (or (not (has $cluster $own)) (gt $number (int $.Values.nodesPerCluster))) }}
 {{- fail (printf "%v clusters of %v nodes would stop node %d/%d; if you mean that, first delete the StatefulSet %s in %s" $.Values.clusters $.Values.nodesPerCluster $cluster $number .metadata.name .metadata.namespace) }}
 {{- end }}
-{{- /* An image's tag is the user's choice, so the silos of 0.3.0 are known by a volume that they lack. */}}
-{{- if and $isNode $.Values.silo.settings.Chains (not (contains "webhook-key" (toJson .spec.template.spec.volumes))) }}
-{{- fail (printf "silos of 0.3.0 and newer ones must not keep one wallet together; first delete the StatefulSets in %s, as k8s/README.md says" .metadata.namespace) }}
+{{- if and $isNode $.Values.silo.settings.Chains (ne (get $labels "vaultgrid.io/wallet") (include "vaultgrid.walletVersion" $)) }}
+{{- fail (printf "the running silos and this chart's must not keep one wallet together; first delete the StatefulSets in %s, as k8s/README.md says" .metadata.namespace) }}
 {{- end }}
 {{- end }}
 {{- range $own }}

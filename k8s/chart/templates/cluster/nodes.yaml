@@ -15,6 +15,7 @@ metadata:
     app.kubernetes.io/version: {{ include "vaultgrid.version" $ | quote }}
     vaultgrid.io/cluster: "{{ $cluster }}"
     vaultgrid.io/node: "{{ $number }}"
+    vaultgrid.io/wallet: {{ include "vaultgrid.walletVersion" $ | quote }}
 spec:
   replicas: 1
   serviceName: nodes
@@ -68,6 +69,22 @@ spec:
         - name: preflight
           {{- include "vaultgrid.enclave" (list $ $enclave "preflight") | nindent 10 }}
           terminationMessagePolicy: FallbackToLogsOnError
+        {{- if $.Values.silo.settings.Chains }}
+        # An older image would make the label vaultgrid.io/wallet untrue, and the next update would run both silos together.
+        - name: silo-version
+          {{- include "vaultgrid.image" (list $ "silo") | nindent 10 }}
+          command:
+            - sh
+            - -ec
+            - |
+              version=$(/usr/lib/vaultgrid/vaultgrid-silo --version)
+              printf '%s\n' {{ include "vaultgrid.walletVersion" $ }} "$version" | sort -VC && exit
+              echo "vaultgrid: error: silo $version is too old for this chart; name the new images" >&2
+              exit 1
+          {{- include "vaultgrid.unprivileged" 10002 | nindent 10 }}
+          resources: {{ toJson $.Values.silo.resources }}
+          terminationMessagePolicy: FallbackToLogsOnError
+        {{- end }}
       containers:
         - name: enclave
           {{- include "vaultgrid.enclave" (list $ $enclave "run") | nindent 10 }}

@@ -7,9 +7,10 @@ metadata:
   namespace: vaultgrid-cluster-1
   labels:
     app.kubernetes.io/name: vault-node
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     vaultgrid.io/cluster: "1"
     vaultgrid.io/node: "1"
+    vaultgrid.io/wallet: "0.5"
 spec:
   replicas: 1
   serviceName: nodes
@@ -53,7 +54,7 @@ spec:
                 namespaceSelector: { matchLabels: { vaultgrid.io/part: silos } }
       initContainers:
         - name: sealing-key
-          image: vaultgrid/enclave:0.4.0
+          image: vaultgrid/enclave:0.5.0
           imagePullPolicy: Never
           command:
             - sh
@@ -87,7 +88,7 @@ spec:
             - { name: sealing-key, mountPath: /secret, readOnly: true }
             - { name: sealing, mountPath: /sealing }
         - name: preflight
-          image: vaultgrid/enclave:0.4.0
+          image: vaultgrid/enclave:0.5.0
           imagePullPolicy: Never
           args:
             - preflight
@@ -116,9 +117,30 @@ spec:
             - { name: run, mountPath: /run/vaultgrid }
             - { name: sealing, mountPath: /sealing, readOnly: true }
           terminationMessagePolicy: FallbackToLogsOnError
+        # An older image would make the label vaultgrid.io/wallet untrue, and the next update would run both silos together.
+        - name: silo-version
+          image: vaultgrid/silo:0.5.0
+          imagePullPolicy: Never
+          command:
+            - sh
+            - -ec
+            - |
+              version=$(/usr/lib/vaultgrid/vaultgrid-silo --version)
+              printf '%s\n' 0.5 "$version" | sort -VC && exit
+              echo "vaultgrid: error: silo $version is too old for this chart; name the new images" >&2
+              exit 1
+          securityContext:
+            runAsUser: 10002
+            runAsGroup: 10000
+            allowPrivilegeEscalation: false
+            privileged: false
+            readOnlyRootFilesystem: true
+            capabilities: { drop: [ALL] }
+          resources: {"limits":{"memory":"1Gi"},"requests":{"cpu":"100m","memory":"256Mi"}}
+          terminationMessagePolicy: FallbackToLogsOnError
       containers:
         - name: enclave
-          image: vaultgrid/enclave:0.4.0
+          image: vaultgrid/enclave:0.5.0
           imagePullPolicy: Never
           args:
             - run
@@ -158,7 +180,7 @@ spec:
             # A hung enclave doesn't act on SIGTERM.
             terminationGracePeriodSeconds: 5
         - name: silo
-          image: vaultgrid/silo:0.4.0
+          image: vaultgrid/silo:0.5.0
           imagePullPolicy: Never
           args:
             - run
@@ -243,9 +265,10 @@ metadata:
   namespace: vaultgrid-cluster-1
   labels:
     app.kubernetes.io/name: vault-node
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     vaultgrid.io/cluster: "1"
     vaultgrid.io/node: "2"
+    vaultgrid.io/wallet: "0.5"
 spec:
   replicas: 1
   serviceName: nodes
@@ -289,7 +312,7 @@ spec:
                 namespaceSelector: { matchLabels: { vaultgrid.io/part: silos } }
       initContainers:
         - name: sealing-key
-          image: vaultgrid/enclave:0.4.0
+          image: vaultgrid/enclave:0.5.0
           imagePullPolicy: Never
           command:
             - sh
@@ -323,7 +346,7 @@ spec:
             - { name: sealing-key, mountPath: /secret, readOnly: true }
             - { name: sealing, mountPath: /sealing }
         - name: preflight
-          image: vaultgrid/enclave:0.4.0
+          image: vaultgrid/enclave:0.5.0
           imagePullPolicy: Never
           args:
             - preflight
@@ -352,9 +375,30 @@ spec:
             - { name: run, mountPath: /run/vaultgrid }
             - { name: sealing, mountPath: /sealing, readOnly: true }
           terminationMessagePolicy: FallbackToLogsOnError
+        # An older image would make the label vaultgrid.io/wallet untrue, and the next update would run both silos together.
+        - name: silo-version
+          image: vaultgrid/silo:0.5.0
+          imagePullPolicy: Never
+          command:
+            - sh
+            - -ec
+            - |
+              version=$(/usr/lib/vaultgrid/vaultgrid-silo --version)
+              printf '%s\n' 0.5 "$version" | sort -VC && exit
+              echo "vaultgrid: error: silo $version is too old for this chart; name the new images" >&2
+              exit 1
+          securityContext:
+            runAsUser: 10002
+            runAsGroup: 10000
+            allowPrivilegeEscalation: false
+            privileged: false
+            readOnlyRootFilesystem: true
+            capabilities: { drop: [ALL] }
+          resources: {"limits":{"memory":"1Gi"},"requests":{"cpu":"100m","memory":"256Mi"}}
+          terminationMessagePolicy: FallbackToLogsOnError
       containers:
         - name: enclave
-          image: vaultgrid/enclave:0.4.0
+          image: vaultgrid/enclave:0.5.0
           imagePullPolicy: Never
           args:
             - run
@@ -394,7 +438,7 @@ spec:
             # A hung enclave doesn't act on SIGTERM.
             terminationGracePeriodSeconds: 5
         - name: silo
-          image: vaultgrid/silo:0.4.0
+          image: vaultgrid/silo:0.5.0
           imagePullPolicy: Never
           args:
             - run
@@ -479,9 +523,10 @@ metadata:
   namespace: vaultgrid-cluster-1
   labels:
     app.kubernetes.io/name: vault-node
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     vaultgrid.io/cluster: "1"
     vaultgrid.io/node: "3"
+    vaultgrid.io/wallet: "0.5"
 spec:
   replicas: 1
   serviceName: nodes
@@ -525,7 +570,7 @@ spec:
                 namespaceSelector: { matchLabels: { vaultgrid.io/part: silos } }
       initContainers:
         - name: sealing-key
-          image: vaultgrid/enclave:0.4.0
+          image: vaultgrid/enclave:0.5.0
           imagePullPolicy: Never
           command:
             - sh
@@ -559,7 +604,7 @@ spec:
             - { name: sealing-key, mountPath: /secret, readOnly: true }
             - { name: sealing, mountPath: /sealing }
         - name: preflight
-          image: vaultgrid/enclave:0.4.0
+          image: vaultgrid/enclave:0.5.0
           imagePullPolicy: Never
           args:
             - preflight
@@ -588,9 +633,30 @@ spec:
             - { name: run, mountPath: /run/vaultgrid }
             - { name: sealing, mountPath: /sealing, readOnly: true }
           terminationMessagePolicy: FallbackToLogsOnError
+        # An older image would make the label vaultgrid.io/wallet untrue, and the next update would run both silos together.
+        - name: silo-version
+          image: vaultgrid/silo:0.5.0
+          imagePullPolicy: Never
+          command:
+            - sh
+            - -ec
+            - |
+              version=$(/usr/lib/vaultgrid/vaultgrid-silo --version)
+              printf '%s\n' 0.5 "$version" | sort -VC && exit
+              echo "vaultgrid: error: silo $version is too old for this chart; name the new images" >&2
+              exit 1
+          securityContext:
+            runAsUser: 10002
+            runAsGroup: 10000
+            allowPrivilegeEscalation: false
+            privileged: false
+            readOnlyRootFilesystem: true
+            capabilities: { drop: [ALL] }
+          resources: {"limits":{"memory":"1Gi"},"requests":{"cpu":"100m","memory":"256Mi"}}
+          terminationMessagePolicy: FallbackToLogsOnError
       containers:
         - name: enclave
-          image: vaultgrid/enclave:0.4.0
+          image: vaultgrid/enclave:0.5.0
           imagePullPolicy: Never
           args:
             - run
@@ -630,7 +696,7 @@ spec:
             # A hung enclave doesn't act on SIGTERM.
             terminationGracePeriodSeconds: 5
         - name: silo
-          image: vaultgrid/silo:0.4.0
+          image: vaultgrid/silo:0.5.0
           imagePullPolicy: Never
           args:
             - run

@@ -7,9 +7,10 @@ metadata:
   namespace: vaultgrid-cluster-1
   labels:
     app.kubernetes.io/name: vault-node
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     vaultgrid.io/cluster: "1"
     vaultgrid.io/node: "1"
+    vaultgrid.io/wallet: "0.5"
 spec:
   replicas: 1
   serviceName: nodes
@@ -60,7 +61,7 @@ spec:
                 namespaceSelector: { matchLabels: { vaultgrid.io/part: silos } }
       initContainers:
         - name: sealing-key
-          image: registry.example/vaultgrid/enclave:0.4.0
+          image: registry.example/vaultgrid/enclave:0.5.0
           imagePullPolicy: IfNotPresent
           command:
             - sh
@@ -94,7 +95,7 @@ spec:
             - { name: sealing-key, mountPath: /secret, readOnly: true }
             - { name: sealing, mountPath: /sealing }
         - name: preflight
-          image: registry.example/vaultgrid/enclave:0.4.0
+          image: registry.example/vaultgrid/enclave:0.5.0
           imagePullPolicy: IfNotPresent
           args:
             - preflight
@@ -124,9 +125,30 @@ spec:
             - { name: run, mountPath: /run/vaultgrid }
             - { name: sealing, mountPath: /sealing, readOnly: true }
           terminationMessagePolicy: FallbackToLogsOnError
+        # An older image would make the label vaultgrid.io/wallet untrue, and the next update would run both silos together.
+        - name: silo-version
+          image: registry.example/vaultgrid/silo:0.5.0
+          imagePullPolicy: IfNotPresent
+          command:
+            - sh
+            - -ec
+            - |
+              version=$(/usr/lib/vaultgrid/vaultgrid-silo --version)
+              printf '%s\n' 0.5 "$version" | sort -VC && exit
+              echo "vaultgrid: error: silo $version is too old for this chart; name the new images" >&2
+              exit 1
+          securityContext:
+            runAsUser: 10002
+            runAsGroup: 10000
+            allowPrivilegeEscalation: false
+            privileged: false
+            readOnlyRootFilesystem: true
+            capabilities: { drop: [ALL] }
+          resources: {"limits":{"memory":"1Gi"},"requests":{"cpu":"250m","memory":"256Mi"}}
+          terminationMessagePolicy: FallbackToLogsOnError
       containers:
         - name: enclave
-          image: registry.example/vaultgrid/enclave:0.4.0
+          image: registry.example/vaultgrid/enclave:0.5.0
           imagePullPolicy: IfNotPresent
           args:
             - run
@@ -167,7 +189,7 @@ spec:
             # A hung enclave doesn't act on SIGTERM.
             terminationGracePeriodSeconds: 5
         - name: silo
-          image: registry.example/vaultgrid/silo:0.4.0
+          image: registry.example/vaultgrid/silo:0.5.0
           imagePullPolicy: IfNotPresent
           args:
             - run
@@ -252,9 +274,10 @@ metadata:
   namespace: vaultgrid-cluster-1
   labels:
     app.kubernetes.io/name: vault-node
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     vaultgrid.io/cluster: "1"
     vaultgrid.io/node: "2"
+    vaultgrid.io/wallet: "0.5"
 spec:
   replicas: 1
   serviceName: nodes
@@ -305,7 +328,7 @@ spec:
                 namespaceSelector: { matchLabels: { vaultgrid.io/part: silos } }
       initContainers:
         - name: sealing-key
-          image: registry.example/vaultgrid/enclave:0.4.0
+          image: registry.example/vaultgrid/enclave:0.5.0
           imagePullPolicy: IfNotPresent
           command:
             - sh
@@ -339,7 +362,7 @@ spec:
             - { name: sealing-key, mountPath: /secret, readOnly: true }
             - { name: sealing, mountPath: /sealing }
         - name: preflight
-          image: registry.example/vaultgrid/enclave:0.4.0
+          image: registry.example/vaultgrid/enclave:0.5.0
           imagePullPolicy: IfNotPresent
           args:
             - preflight
@@ -369,9 +392,30 @@ spec:
             - { name: run, mountPath: /run/vaultgrid }
             - { name: sealing, mountPath: /sealing, readOnly: true }
           terminationMessagePolicy: FallbackToLogsOnError
+        # An older image would make the label vaultgrid.io/wallet untrue, and the next update would run both silos together.
+        - name: silo-version
+          image: registry.example/vaultgrid/silo:0.5.0
+          imagePullPolicy: IfNotPresent
+          command:
+            - sh
+            - -ec
+            - |
+              version=$(/usr/lib/vaultgrid/vaultgrid-silo --version)
+              printf '%s\n' 0.5 "$version" | sort -VC && exit
+              echo "vaultgrid: error: silo $version is too old for this chart; name the new images" >&2
+              exit 1
+          securityContext:
+            runAsUser: 10002
+            runAsGroup: 10000
+            allowPrivilegeEscalation: false
+            privileged: false
+            readOnlyRootFilesystem: true
+            capabilities: { drop: [ALL] }
+          resources: {"limits":{"memory":"1Gi"},"requests":{"cpu":"250m","memory":"256Mi"}}
+          terminationMessagePolicy: FallbackToLogsOnError
       containers:
         - name: enclave
-          image: registry.example/vaultgrid/enclave:0.4.0
+          image: registry.example/vaultgrid/enclave:0.5.0
           imagePullPolicy: IfNotPresent
           args:
             - run
@@ -412,7 +456,7 @@ spec:
             # A hung enclave doesn't act on SIGTERM.
             terminationGracePeriodSeconds: 5
         - name: silo
-          image: registry.example/vaultgrid/silo:0.4.0
+          image: registry.example/vaultgrid/silo:0.5.0
           imagePullPolicy: IfNotPresent
           args:
             - run
@@ -497,9 +541,10 @@ metadata:
   namespace: vaultgrid-cluster-1
   labels:
     app.kubernetes.io/name: vault-node
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     vaultgrid.io/cluster: "1"
     vaultgrid.io/node: "3"
+    vaultgrid.io/wallet: "0.5"
 spec:
   replicas: 1
   serviceName: nodes
@@ -550,7 +595,7 @@ spec:
                 namespaceSelector: { matchLabels: { vaultgrid.io/part: silos } }
       initContainers:
         - name: sealing-key
-          image: registry.example/vaultgrid/enclave:0.4.0
+          image: registry.example/vaultgrid/enclave:0.5.0
           imagePullPolicy: IfNotPresent
           command:
             - sh
@@ -584,7 +629,7 @@ spec:
             - { name: sealing-key, mountPath: /secret, readOnly: true }
             - { name: sealing, mountPath: /sealing }
         - name: preflight
-          image: registry.example/vaultgrid/enclave:0.4.0
+          image: registry.example/vaultgrid/enclave:0.5.0
           imagePullPolicy: IfNotPresent
           args:
             - preflight
@@ -614,9 +659,30 @@ spec:
             - { name: run, mountPath: /run/vaultgrid }
             - { name: sealing, mountPath: /sealing, readOnly: true }
           terminationMessagePolicy: FallbackToLogsOnError
+        # An older image would make the label vaultgrid.io/wallet untrue, and the next update would run both silos together.
+        - name: silo-version
+          image: registry.example/vaultgrid/silo:0.5.0
+          imagePullPolicy: IfNotPresent
+          command:
+            - sh
+            - -ec
+            - |
+              version=$(/usr/lib/vaultgrid/vaultgrid-silo --version)
+              printf '%s\n' 0.5 "$version" | sort -VC && exit
+              echo "vaultgrid: error: silo $version is too old for this chart; name the new images" >&2
+              exit 1
+          securityContext:
+            runAsUser: 10002
+            runAsGroup: 10000
+            allowPrivilegeEscalation: false
+            privileged: false
+            readOnlyRootFilesystem: true
+            capabilities: { drop: [ALL] }
+          resources: {"limits":{"memory":"1Gi"},"requests":{"cpu":"250m","memory":"256Mi"}}
+          terminationMessagePolicy: FallbackToLogsOnError
       containers:
         - name: enclave
-          image: registry.example/vaultgrid/enclave:0.4.0
+          image: registry.example/vaultgrid/enclave:0.5.0
           imagePullPolicy: IfNotPresent
           args:
             - run
@@ -657,7 +723,7 @@ spec:
             # A hung enclave doesn't act on SIGTERM.
             terminationGracePeriodSeconds: 5
         - name: silo
-          image: registry.example/vaultgrid/silo:0.4.0
+          image: registry.example/vaultgrid/silo:0.5.0
           imagePullPolicy: IfNotPresent
           args:
             - run
