@@ -79,7 +79,12 @@ public sealed record RestoreSharedKeyRequest : Request
     /// </summary>
     /// <param name="known">The highest version that is known.</param>
     /// <param name="now">The time.</param>
-    public static uint VersionAfter(uint known, DateTimeOffset now) => Math.Max(known + 1, (uint)now.ToUnixTimeSeconds());
+    public static uint VersionAfter(uint known, DateTimeOffset now)
+    {
+        // Soon after a restore, or by a slow clock, the time is no higher than the versions that ceremonies under way will make.
+        const uint Headroom = 10;
+        return Math.Max(known + Headroom, (uint)now.ToUnixTimeSeconds());
+    }
 
     /// <summary>The device key of a holder.</summary>
     public Hash256 DeviceOf(NodeId holder) => Devices.Keys[Holders.Nodes.IndexOf(holder)];
