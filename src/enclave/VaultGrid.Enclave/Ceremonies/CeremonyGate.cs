@@ -51,11 +51,11 @@ internal sealed class CeremonyGate(
     /// Checks the plan of a request that is to be settled. For a key across sites, this enclave needs no approval from its own site once
     /// more than f holders have signed a statement about the request: at least one of them is honest, and withdrawing changes no share.
     /// </summary>
-    public Refusal? CheckToSettle(OpenCeremonyCall call, IEnumerable<SettlementWord> heard, VaultState state)
+    public Outcome<CeremonyOpening> CheckToSettle(OpenCeremonyCall call, IEnumerable<SettlementWord> heard, VaultState state)
     {
-        if (Check(call, isApproved: false, state).Refusal is not { } refusal)
-            return null;
-        if (!Check(call, isApproved: true, state).Is(out var opening, out _) || opening.Key?.Material is not Share share)
+        if (Check(call, isApproved: false, state).Is(out var opening, out var refusal))
+            return opening;
+        if (!Check(call, isApproved: true, state).Is(out opening, out _) || opening.Key?.Material is not Share share)
             return refusal;
 
         // A check of what was approved passes over the devices.
@@ -67,7 +67,7 @@ internal sealed class CeremonyGate(
             && plan.Members.Take(holders.Length).SequenceEqual(holders)
             && NamedHolders.OfPlan(receivers, (opening.Document?.Request as ReshareKeyRequest)?.Devices, holders, state).Refusal is null
             && signers.Intersect(holders).Count() > share.Key.Parameters.Faulty
-            ? null
+            ? opening
             : refusal;
     }
 

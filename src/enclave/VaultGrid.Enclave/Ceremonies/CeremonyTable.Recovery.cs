@@ -76,6 +76,7 @@ internal sealed partial class CeremonyTable
         {
             if (!gate.Check(snapshot.Call, isApproved: true, state).Is(out var opening, out refusal))
                 return refusal;
+            _ = HoldSubject(opening);
             if (snapshot.Public.IsEmpty)
                 return new LeftCeremony(opening.Plan, opening.Subject, clock, journal) { KeptUntil = opening.KeptUntil };
             opening = opening with { Replaced = snapshot.Replaced };

@@ -328,11 +328,8 @@ internal sealed partial class CeremonyTable(
             return refusal;
         if (opening.Restore is { } restore && !OpenedShares.Admit(restore, context).Is(out _, out refusal))
             return refusal;
-        if (opening.Subject.IsOver(vault.Coming))
-            return new Refusal(
-                RefusalCode.WitnessPending,
-                "what ends this ceremony is stored, and takes effect once other members have recorded it"
-            );
+        if (HoldSubject(opening) is { } over)
+            return over;
         var directory = new CeremonyDirectory(peers, parts.Recipients, opening.Plan);
         directory.Take(call.Directory, state);
         if (!directory.CheckReceivers(state).Is(out _, out refusal))
@@ -367,6 +364,15 @@ internal sealed partial class CeremonyTable(
             if (began is null)
                 journal.Release();
         }
+    }
+
+    // From now on only a later version or a deletion can end the subject. Refuses one that has ended already.
+    private Refusal? HoldSubject(CeremonyOpening opening)
+    {
+        if (opening is { Plan.Kind: CeremonyKind.Reshare, Key: null, Current: { } replaced })
+            vault.Expect(opening.Plan.Key, replaced.Version);
+        const string Over = "what ends this ceremony is stored, and takes effect once other members have recorded it";
+        return opening.Subject.IsOver(vault.Coming) ? new Refusal(RefusalCode.WitnessPending, Over) : null;
     }
 
     // A share of the version that a ceremony here is about to put in force.

@@ -33,7 +33,7 @@ internal sealed partial class LiveDealing
         }
     }
 
-    // What was sealed, and voted for, before a restart; with it the name of a new key.
+    // What was sealed, and voted for, before a restart; with it the key's name.
     private LiveDealing Recall(CeremonySnapshot snapshot, VaultState state)
     {
         if (_member.Result is null)
@@ -44,7 +44,7 @@ internal sealed partial class LiveDealing
         return this;
     }
 
-    // A new key must claim its name before this enclave stores its share or votes. If another key has the name, the ceremony is refused:
+    // The key must claim its name before this enclave stores its share or votes. If another key has the name, the ceremony is refused:
     // the store could never take the share that the vote vouches for.
     private Refusal? MakeVersion(VaultState state)
     {
@@ -60,7 +60,7 @@ internal sealed partial class LiveDealing
                 Request = document!.Hash,
                 Imported = _opening.Import?.Origin,
             };
-        if (Plan.IsBirth && !_parts.Vault.TryClaim(_birth.KeyId, _birth.Hash()))
+        if (!_parts.Vault.TryClaim(_header, _birth.KeyId, _birth.Hash()))
             return new Refusal(RefusalCode.KeyExists, $"the name '{_birth.KeyId}' was taken meanwhile");
         _version = new KeyVersion(
             _birth.Hash(),
@@ -122,8 +122,8 @@ internal sealed partial class LiveDealing
 
     private void Unclaim()
     {
-        if (Plan.IsBirth && _birth is { } birth)
-            _parts.Vault.Unclaim(birth.KeyId, birth.Hash());
+        if (_birth is not null)
+            _parts.Vault.Unclaim(_header);
     }
 
     private Outcome<Done> Finish(CallContext context)

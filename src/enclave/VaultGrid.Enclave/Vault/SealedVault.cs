@@ -80,13 +80,10 @@ internal sealed partial class SealedVault : IDisposable
                 return Broken();
             if (!decide(_state).Is(out var step, out var refusal))
                 return refusal;
-            if (step.Next.Keys.AddedTo(_state.Keys) is { } added && IsClaimed(added))
+            if (step.Next.Keys.AddedTo(_state.Keys) is { } added && CheckClaims(added) is { } claimed)
             {
                 added.Close();
-                return new Refusal(
-                    RefusalCode.KeyExists,
-                    $"the name '{added.Birth.KeyId}' is that of a shared key whose ceremony has yet to end"
-                );
+                return claimed;
             }
 
             step.Note?.Check();

@@ -69,9 +69,9 @@ internal sealed partial class CeremonyTable
             return new LiveSettlement(own.Call, state.Self);
         if (_ceremonies.Values.FirstOrDefault(live => live is LeftCeremony && IsSettledBy(live, plan)) is { } left)
             return new LiveSettlement(call.Opening with { Plan = left.Plan.ToBytes() }, state.Self);
-        return gate.CheckToSettle(call.Opening, SignedWords.Read(plan, call.Said).Keys, state) is { } refusal
-            ? refusal
-            : new LiveSettlement(call.Opening, state.Self);
+        if (!gate.CheckToSettle(call.Opening, SignedWords.Read(plan, call.Said).Keys, state).Is(out var opening, out var refusal))
+            return refusal;
+        return HoldSubject(opening) is { } over ? over : new LiveSettlement(call.Opening, state.Self);
     }
 
     // A ceremony is erased only after the settlement's outcome is on disk. Otherwise the ceremony could be reopened after a crash, and this
@@ -151,6 +151,8 @@ internal sealed partial class CeremonyTable
             if (!_settlements.TryGetValue(NameOf(plan), out var settlement))
                 _settlements[NameOf(plan)] = settlement = new LiveSettlement(read.Snapshot.Call, state.Self);
             settlement.Recall(journal, read.Snapshot);
+            if (gate.Check(settlement.Opening, isApproved: true, state).Is(out var opening, out _))
+                _ = HoldSubject(opening);
             return true;
         }
     }
