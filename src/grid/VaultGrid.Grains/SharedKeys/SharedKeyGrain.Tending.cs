@@ -14,7 +14,7 @@ internal sealed partial class SharedKeyGrain
     private int _rested;
     private int? _untilTurn;
     private long _alerts;
-    private uint _sweptRestore;
+    private uint _sweptVersion;
 
     private SiteTurns Turns => field ??= new(desk);
 
@@ -126,14 +126,15 @@ internal sealed partial class SharedKeyGrain
     }
 
     // A restore may have overtaken a ceremony whose receivers have sealed shares. Those would still fit a stolen one.
+    // Another version may follow the restore before the key is tended.
     private async Task NoteOutsidersAsync(CancellationToken cancellationToken)
     {
-        if (kept.State.History is not [.., { Made: CeremonyKinds.Restore } restored] || restored.Number == _sweptRestore)
+        if (Known().Value is not { WasRestored: true, Version: var version } || version.Number == _sweptVersion)
             return;
-        var bound = await new KeyBindings(desk, GrainFactory, Known().Value.Version).FindOutsidersAsync(cancellationToken);
+        var bound = await new KeyBindings(desk, GrainFactory, version).FindOutsidersAsync(cancellationToken);
         if (bound.Count > 0)
             await kept.WriteAsync(state => state.WithFormer(bound, Known().Value.Version), cancellationToken);
-        _sweptRestore = restored.Number;
+        _sweptVersion = version.Number;
     }
 
     // Whoever coordinated a change may be gone, or have given up. True where all holders have the same policy.

@@ -179,9 +179,10 @@ internal sealed partial class SharedKeyGrain(
         if (untaken?.Code is not (RefusalCode.StateStale or RefusalCode.SessionMismatch) || failed.Refusal is null)
             return held;
 
-        // Too few of the version's voters are known to the node. Only a restore needs none.
+        // The node may know too few of the version's voters, and only a restore needs none. But that is the node's own word.
         var why =
-            $"node {node} can't verify version {key.Version.Number}; if that lasts, restore the key from its backup ({untaken.Detail})";
+            $"{failed.Refusal.Detail}; node {node} says that it can't verify version {key.Version.Number} ({untaken.Detail}): "
+            + "run 'vaultgrid doctor', and if that lasts, restore the key from its backup or reshare it without this node";
         return failed with { Refusal = failed.Refusal with { Detail = why } };
     }
 

@@ -45,12 +45,12 @@ internal sealed class KeyBindings(SharedKeyDesk desk, IGrainFactory grains, KeyV
         return ofHolders.First(binding => binding.CanEnd == canEnd);
     }
 
-    /// <summary>The nodes that are no holders, and keep a share from a ceremony of the key that never ended.</summary>
+    /// <summary>The nodes that are no holders, and keep a share from a ceremony that the version in force has overtaken.</summary>
     public async Task<IReadOnlyList<NodeId>> FindOutsidersAsync(CancellationToken cancellationToken)
     {
         var others = await OthersAsync(cancellationToken);
         var openings = await Task.WhenAll(others.Select(node => AskAsync(node, cancellationToken)));
-        return [.. others.Where((_, place) => openings[place] is not null)];
+        return [.. others.Where((_, place) => openings[place] is { } opening && CurrentPlanOf(opening) is null)];
     }
 
     // A restore needs no present holder. Its sealed shares fit the lost receiver's, and no refresh overtakes its number.
@@ -97,8 +97,8 @@ internal sealed class KeyBindings(SharedKeyDesk desk, IGrainFactory grains, KeyV
         if (!CeremonyPlan.Parse(opening.Plan.Span).Is(out var plan, out _) || plan.Receivers.Any(place => place >= plan.Members.Count))
             return null;
         if (RequestDocument.Parse(opening.Request.Span).Is(out var document, out _) && document.Request is RestoreSharedKeyRequest restore)
-            return restore.ShareVersion > version.Number ? plan : null;
-        return plan.Version == version.Hash() ? plan : null;
+            return restore.ShareVersion > version.Number ? CeremonyPlan.OfRestore(restore, document.Hash) : null;
+        return plan.Kind != CeremonyKind.Restore && plan.Version == version.Hash() ? plan : null;
     }
 
     private async Task<BindingReport> JudgeAsync(CeremonyPlan plan, CancellationToken cancellationToken)
