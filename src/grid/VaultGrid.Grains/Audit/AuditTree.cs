@@ -71,9 +71,11 @@ public sealed class AuditTree(IAuditStore store, ClusterId cluster)
         {
             // A failover takes the log's size with its last rows, and the next merge brings both back. Any other gap stays.
             var lack = $"The audit log of cluster {cluster} lacks rows of level {level - above} from {first} on.";
-            var hasGoneBack = (await store.LoadAsync(cluster, cancellationToken)).Size < (index + 1) << level;
-            var isPassing = hasGoneBack || (await ReadAsync()).Count == count;
-            throw isPassing ? new InconsistentStateException(lack) : new InvalidOperationException(lack);
+            if ((await store.LoadAsync(cluster, cancellationToken)).Size < (index + 1) << level)
+                throw new InconsistentStateException(lack);
+
+            // Rows that were merged anew may stand in another order than those read before.
+            throw (await ReadAsync()).Count == count ? new InconsistentStateException(lack) : new InvalidOperationException(lack);
         }
 
         var tree = new MerkleAccumulator();
