@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using System.Text.RegularExpressions;
 using VaultGrid.Client.Secrets;
 using VaultGrid.Model.Certificates;
 using VaultGrid.Model.Rules;
@@ -96,8 +97,7 @@ internal sealed class AgentSite : IAsyncDisposable
     }
 
     /// <summary>The URL that the agent printed for a front end.</summary>
-    public Uri Address(string frontEnd) =>
-        new(Log.Split('\n').First(line => line.StartsWith($"{frontEnd}:", StringComparison.Ordinal))[(frontEnd.Length + 1)..].Trim());
+    public Uri Address(string frontEnd) => new(Regex.Match(Log, $@"^{frontEnd}: +(http\S+)", RegexOptions.Multiline).Groups[1].Value);
 
     public TimeSpan AgentTime() => Usage.Time(_agent!.Id);
 
@@ -206,7 +206,7 @@ internal sealed class AgentSite : IAsyncDisposable
             environment
         );
         await _agent.StartAsync();
-        await _agent.WaitAsync(_ => Task.FromResult(Log.Contains("offering", StringComparison.Ordinal)), Patience, cancellationToken);
+        await _agent.WaitAsync(_ => Task.FromResult(Log.Contains("ready;", StringComparison.Ordinal)), Patience, cancellationToken);
         await Usage.SettleAsync(AgentTime, cancellationToken);
     }
 }
