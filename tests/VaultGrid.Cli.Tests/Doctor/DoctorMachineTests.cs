@@ -45,6 +45,28 @@ public sealed class DoctorMachineTests(DoctorGrid grid) : DoctorTest(grid)
         await User.FindsAsync("nodes", "ok node 1/3: serving");
     }
 
+    [Fact]
+    public async Task Former_holder_is_named_until_it_has_erased_its_share()
+    {
+        const string Admins = "--quorum 2 --admin \"$C/admin-1.pem\" --admin \"$C/admin-2.pem\" --admin \"$C/admin-3.pem\"";
+        User.Environment.Remove("VAULTGRID_PINS");
+        await User.EnactAsync($"vaultgrid key create left --custody shared --scheme taproot --holders 1/1,1/2,1/3,2/1 {Admins}");
+        await User.FindsAsync("keys", "ok key left:");
+        await Grid.Real.Node(Third).Process.KillAsync();
+        try
+        {
+            await User.EnactAsync("vaultgrid hsm reshare left --holders 1/1,1/2,2/1 --faulty 1");
+            await User.FindsAsync("keys", "warning key left: node 1/3 has left the holders, and still has a share");
+        }
+        finally
+        {
+            await RestartAsync(Third, "");
+        }
+
+        await User.RunAsync($"while vaultgrid doctor {DoctorDesk.Only("keys")} | grep -q 'has left the holders'; do sleep 1; done");
+        await User.FindsAsync("keys", "ok key left:");
+    }
+
     [Theory]
     [InlineData(300, "warning node 2/1:", "min ahead of this machine")]
     [InlineData(-1200, "failed node 2/1:", "min behind this machine")]

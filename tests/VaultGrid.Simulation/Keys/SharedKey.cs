@@ -82,6 +82,8 @@ internal sealed class SharedKey(Estate estate, KeyPolicy first, KeyKind kind, in
             _beyondRepairSince = null;
             throw;
         }
+
+        await ReplaceKeeperAsync();
     }
 
     private async Task RepairAsync(ToldKey told)
@@ -116,12 +118,8 @@ internal sealed class SharedKey(Estate estate, KeyPolicy first, KeyKind kind, in
         )
             throw new SetbackException($"node {bound.Node} is still bound by a ceremony");
 
-        foreach (var outsider in Estate.Enclaves.ExceptBy(version.Holders.Select(holder => holder.Node), enclave => enclave.Node))
-        {
-            var status = await Estate.SiteOf(outsider.Node).Grid.GetNodeAsync(outsider.Node, default).OrSetback();
-            if (status.Keys.Any(held => held.Key == Key))
-                throw new SetbackException($"node {outsider.Node} has left the holders, and keeps its share");
-        }
+        if (await FindKeeperAsync(Estate.Enclaves, version) is { } keeper)
+            throw new SetbackException($"node {keeper.Node} has left the holders, and keeps its share");
     }
 
     protected override async Task UpdateBackupAsync(Site site)
@@ -150,6 +148,31 @@ internal sealed class SharedKey(Estate estate, KeyPolicy first, KeyKind kind, in
     private List<NodeId> DrawHolders(Dice dice) => dice.OneIn(3) ? [.. AllNodes.TakeLast(holders)] : dice.Some(holders, AllNodes);
 
     private Task<SharedKeyStatus> StatusAsync() => Home.Grid.SharedKeys.GetAsync(Key, default).OrSetback();
+
+    // A node that is no holder of the version, and has a share.
+    private async Task<SimulatedEnclave?> FindKeeperAsync(IEnumerable<SimulatedEnclave> among, KeyVersion version)
+    {
+        foreach (var outsider in among.ExceptBy(version.Holders.Select(holder => holder.Node), enclave => enclave.Node))
+        {
+            var status = await Estate.SiteOf(outsider.Node).Grid.GetNodeAsync(outsider.Node, default).OrSetback();
+            if (status.Keys.Any(held => held.Key == Key))
+                return outsider;
+        }
+
+        return null;
+    }
+
+    // As 'doctor' advises, but only once the grid has long tried in vain: a node that it fails to tell must stay a fault.
+    private async Task ReplaceKeeperAsync()
+    {
+        const int InVain = 100;
+        var doubters = Estate.Enclaves.Where(enclave => enclave.UnprovenVersions > InVain).ToList();
+        if (doubters is [] || await FindKeeperAsync(doubters, (await ToldKey.AskAsync(Home, Key)).Version) is not { } keeper)
+            return;
+        keeper.Kill();
+        Estate.Lost.Add(keeper);
+        throw new SetbackException($"node {keeper.Node} can't verify that it has left the holders, so it is replaced");
+    }
 
     // As the guide's KeyRefreshes: administrators approve a refresh only after the holders have refused the one that needs no request.
     private async Task VoidLostSharesAsync()

@@ -27,6 +27,9 @@ internal sealed class SimulatedEnclave(World world, NodeId node, DirectoryInfo d
     /// <summary>Sees each of its answers, and says what the silo gets.</summary>
     public Func<EnclaveCallKind, ReadOnlyMemory<byte>, Outcome<ReadOnlyMemory<byte>>>? Intercept { get; set; }
 
+    /// <summary>How often this machine was brought a version that it couldn't verify.</summary>
+    public int UnprovenVersions { get; private set; }
+
     public bool IsRunning => _running is not null;
 
     /// <summary>Ends when it isn't paused.</summary>
@@ -88,6 +91,7 @@ internal sealed class SimulatedEnclave(World world, NodeId node, DirectoryInfo d
     public void Wipe()
     {
         Kill();
+        UnprovenVersions = 0;
         disk.Delete(recursive: true);
         disk.Create();
         File.WriteAllBytes(KeyFile, RandomNumberGenerator.GetBytes(32));
@@ -115,6 +119,8 @@ internal sealed class SimulatedEnclave(World world, NodeId node, DirectoryInfo d
         vault.Trail.Flush();
         Answered?.Invoke(kind, body.Length + (answer.Refusal is null ? answer.Value.Length : 0));
         Watcher?.Invoke(vault.State);
+        if (kind == EnclaveCallKind.LearnVersion && answer.Refusal?.Code is RefusalCode.StateStale or RefusalCode.SessionMismatch)
+            UnprovenVersions++;
         if (answer.Refusal?.Code == RefusalCode.EnclaveFault)
             world.Break(Promise.NoFault, $"node {node} fails in a {kind} call");
         if (Intercept is not null && answer.Is(out var honest, out _))

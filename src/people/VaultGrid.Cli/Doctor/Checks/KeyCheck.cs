@@ -4,7 +4,7 @@ using VaultGrid.Client;
 
 namespace VaultGrid.Cli.Doctor.Checks;
 
-/// <summary>Whoever should hold a key has it, in its newest form.</summary>
+/// <summary>Whoever should hold a key has it, in its newest form, and nobody else keeps a share.</summary>
 internal static class KeyCheck
 {
     private const string Whole = "up to date at every holder";
@@ -15,6 +15,7 @@ internal static class KeyCheck
             .. site.EachKeySafety(Frozen),
             .. site.Clusters.SelectMany(cluster => Copies(site, cluster)),
             .. site.EachSharedKey(key => site.IsMissing(key.Key) ? [] : Shares(site, key)),
+            .. OldShares(site),
             .. site.EachLineage(Domains),
         ];
 
@@ -68,6 +69,24 @@ internal static class KeyCheck
             yield return Bound(subject, binding);
         else if (key.IsRefreshDue)
             yield return Finding.Warning(subject, "its policy's refresh is due", "run 'vaultgrid hsm refresh' (docs/more/keys.md)");
+    }
+
+    // A former holder erases its share for a version that it can verify. The proof may be lost with the database.
+    private static IEnumerable<Finding> OldShares(SiteSurvey site)
+    {
+        var keepers = site
+            .Clusters.SelectMany(cluster => cluster.Status.Is(out var status, out _) ? status.Nodes : [])
+            .Where(node => node.Phase != "retired")
+            .SelectMany(node => node.Keys, (node, held) => (node.Node, held.Key))
+            .ToLookup(held => held.Key, held => held.Node);
+        return site.EachSharedKey(key =>
+            from node in keepers[key.Key].Except(key.Holders.Select(holder => holder.Node))
+            select Finding.Warning(
+                SiteSurvey.NameOf(key),
+                $"node {node} has left the holders, and still has a share",
+                "start the node; if this lasts although all holders have their shares, replace that node (docs/more/keys.md)"
+            )
+        );
     }
 
     private static Finding Bound(string subject, BindingStatus binding)
