@@ -30,9 +30,10 @@ internal sealed partial class AccountDesk
             report = await _ledger.ReportBatchAsync(order.Id);
             if (refusal is not null && (report is null || report.FreesId()))
                 return refusal;
+            report = report.StillStored();
         }
 
-        if (report!.Batch.Id != order.Id)
+        if (report.Batch.Id != order.Id)
             return WalletNames.Twin(order.Id, report.Batch.Id);
         if (report.Batch.Order != PaymentWriter.HashOf(order))
             return new Refusal(
