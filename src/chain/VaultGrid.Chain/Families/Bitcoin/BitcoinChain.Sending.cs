@@ -42,6 +42,10 @@ public sealed partial class BitcoinChain
         static object Place(BitcoinStatus status) => (status.BlockHash, status.BlockNumber);
     }
 
+    /// <summary>True where a final block has spent one of a transaction's coins otherwise.</summary>
+    public bool IsRuledOut(BitcoinStatus status) =>
+        status is { Stage: TransactionStage.Conflicted } && status.Confirmations >= (ulong)(Settings.Confirmations ?? UsualConfirmations);
+
     /// <summary>
     /// Waits until a transaction has reached a stage or is <see cref="TransactionStage.Conflicted"/>, and reports each change.
     /// <c>chain.unavailable</c> when <paramref name="patience"/> ends first.

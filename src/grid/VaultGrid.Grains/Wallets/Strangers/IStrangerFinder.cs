@@ -29,4 +29,7 @@ internal interface IStrangerFinder
 
     /// <summary>Reads a transaction that a person names, where that can find one that a search can't.</summary>
     Task<Refusal?> ReadAsync(string hash) => Task.FromResult<Refusal?>(null);
+
+    /// <summary>Refuses a stranger that a final block has ruled out since it was found.</summary>
+    Task<Refusal?> CheckCanPayAsync(string hash) => Task.FromResult<Refusal?>(null);
 }

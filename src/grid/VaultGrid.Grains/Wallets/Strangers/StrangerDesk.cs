@@ -196,6 +196,8 @@ internal sealed class StrangerDesk(
         var asset = UnitOf(adopted, chain.Assets(terms?.Tokens ?? TokenBook.BuiltIn));
         if (stored?.CheckAdoptable(adopted) is { } taken)
             return taken;
+        if (await finder.CheckCanPayAsync(adopted.Hash) is { } ruledOut)
+            return ruledOut;
         if (stored?.HasEnded() is false)
             await StopAsync(stored, cancellationToken);
         return await ledger.AdoptAsync(adopted.PaidId!, current =>

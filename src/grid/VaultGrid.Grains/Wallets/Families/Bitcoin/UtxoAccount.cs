@@ -263,8 +263,9 @@ internal sealed partial class UtxoAccount(
         };
 
     // An id is written backwards.
-    public static TransactionId IdOf(PaymentVersion version) =>
-        new(new Hash256([.. Enumerable.Reverse(Convert.FromHexString(version.Hash!))]));
+    public static TransactionId IdOf(PaymentVersion version) => IdOf(version.Hash!);
+
+    public static TransactionId IdOf(string hash) => new(new Hash256([.. Enumerable.Reverse(Convert.FromHexString(hash))]));
 
     private static ReceivedOutput OutputOf(DepositCoin coin) => new(coin.Transaction, coin.Output, coin.Index);
 

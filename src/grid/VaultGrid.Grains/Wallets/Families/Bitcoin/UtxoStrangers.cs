@@ -39,6 +39,16 @@ internal sealed class UtxoStrangers(
 
     public void Retry() => _tried = null;
 
+    public async Task<Refusal?> CheckCanPayAsync(string hash)
+    {
+        if (!(await chain.StatusAsync(account.Account, UtxoAccount.IdOf(hash), CancellationToken.None)).Is(out var status, out var refusal))
+            return refusal;
+        const string WayOut = "if that one paid the order, adopt it instead; then adopt this one with --none";
+        return chain.IsRuledOut(status)
+            ? new Refusal(RefusalCode.WalletConflict, $"{hash} paid nothing, since a final transaction has spent its coins: {WayOut}")
+            : null;
+    }
+
     public async Task<Refusal?> SearchAsync()
     {
         var changes = account.Changes.Count;
