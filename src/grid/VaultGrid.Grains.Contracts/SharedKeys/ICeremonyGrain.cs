@@ -89,6 +89,10 @@ public sealed record CeremonyReport
     [Id(10)]
     public ImmutableArray<CeremonyOrder> Before { get; init; } = [];
 
+    /// <summary>The hash of its plan, while it goes on.</summary>
+    [Id(11)]
+    public Hash256? Plan { get; init; }
+
     /// <summary>In the state of one that goes on.</summary>
     public const string Running = "running";
 

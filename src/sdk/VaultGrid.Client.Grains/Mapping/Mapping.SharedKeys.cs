@@ -51,6 +51,7 @@ internal static partial class Mapping
 
     [MapProperty(nameof(CeremonyReport.Elapsed), nameof(CeremonyStatus.Milliseconds), Use = nameof(WholeMilliseconds))]
     [MapperIgnoreSource(nameof(CeremonyReport.Before))]
+    [MapperIgnoreSource(nameof(CeremonyReport.Plan))]
     public static partial CeremonyStatus ToStatus(CeremonyReport report);
 
     [MapProperty(nameof(SharedKeyReport.Blamed), nameof(SharedKeyStatus.Blamed), Use = nameof(AccusedOrNull))]

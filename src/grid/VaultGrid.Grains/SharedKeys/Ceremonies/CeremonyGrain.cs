@@ -115,7 +115,10 @@ internal sealed partial class CeremonyGrain([Kept("ceremony")] Kept<CeremonyStat
         if (_made is { } made)
             return made;
         var report = kept.State.Report!;
-        if (HasEnded || _courier is not { } courier)
+        if (HasEnded)
+            return report;
+        report = report with { Plan = CeremonyPlan.Parse(kept.State.Plan.Span).Is(out var plan, out _) ? plan.Hash() : null };
+        if (_courier is not { } courier)
             return report;
         return report with
         {

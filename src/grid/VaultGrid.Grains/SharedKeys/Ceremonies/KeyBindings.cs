@@ -32,11 +32,12 @@ internal sealed class KeyBindings(SharedKeyDesk desk, IGrainFactory grains, KeyV
         return [.. answers.Select(answer => answer.Is(out var opening, out _) ? CurrentPlanOf(opening) : null).OfType<CeremonyPlan>()];
     }
 
-    /// <summary>Null where the holders' plans leave enough of them free, and no restore is stuck.</summary>
+    /// <summary>Null where the holders' plans leave enough of them free, and neither a restore nor what the silo carries is stuck.</summary>
     public async Task<BindingReport?> FindAsync(List<CeremonyPlan> plans, List<CeremonyPlan> ofOthers, CancellationToken cancellationToken)
     {
         if (plans.Count <= Spare)
-            return await FindEndlessRestoreAsync([.. ofOthers, .. plans], cancellationToken);
+            return await FindEndlessRestoreAsync([.. ofOthers, .. plans], cancellationToken)
+                ?? await FindEndlessCarriedAsync([.. ofOthers, .. plans], cancellationToken);
 
         var ofHolders = new List<BindingReport>();
         foreach (var same in plans.GroupBy(plan => plan.Hash()).OrderByDescending(same => same.Count()))
@@ -74,6 +75,22 @@ internal sealed class KeyBindings(SharedKeyDesk desk, IGrainFactory grains, KeyV
         return null;
     }
 
+    // What the silo carries keeps the key's turn while it binds anybody. A single node may lie, so its plan must be the silo's.
+    private async Task<BindingReport?> FindEndlessCarriedAsync(List<CeremonyPlan> plans, CancellationToken cancellationToken)
+    {
+        foreach (var plan in plans.Where(plan => plan.Kind != CeremonyKind.Restore).DistinctBy(plan => plan.Hash()))
+        {
+            if ((await CarriedAsync(NameOf(plan), cancellationToken))?.Plan != plan.Hash())
+                continue;
+            if (await MemberCensus.AskAsync(desk, grains, plan, cancellationToken) is { HasReceiverQuorum: false } members)
+                return new BindingReport(NameOf(plan), members.Silent, members.Lost, CanEnd: false);
+        }
+
+        return null;
+    }
+
+    private static Hash256 NameOf(CeremonyPlan plan) => plan.Request == default ? CeremonyTurn.NameOfRefresh(plan.Version) : plan.Request;
+
     private async Task<CeremonyReport?> CarriedAsync(Hash256 name, CancellationToken cancellationToken) =>
         (await grains.GetGrain<ICeremonyGrain>(name.ToString()).GetAsync(cancellationToken)).Value;
 
@@ -103,7 +120,7 @@ internal sealed class KeyBindings(SharedKeyDesk desk, IGrainFactory grains, KeyV
 
     private async Task<BindingReport> JudgeAsync(CeremonyPlan plan, CancellationToken cancellationToken)
     {
-        var name = plan.Request == default ? CeremonyTurn.NameOfRefresh(plan.Version) : plan.Request;
+        var name = NameOf(plan);
         var members = await MemberCensus.AskAsync(desk, grains, plan, cancellationToken);
         var carried = await CarriedAsync(name, cancellationToken);
         return new BindingReport(name, members.Silent, members.Lost, CanEnd(members, carried));
