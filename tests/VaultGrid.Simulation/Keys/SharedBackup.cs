@@ -27,7 +27,7 @@ internal sealed record SharedBackup(KeyVersion Version, KeyEvidence Evidence, IR
             : throw new SetbackException($"the backup has only {files.Count} shares, so the safe keeps the last one");
     }
 
-    public async Task RestoreAsync(Estate estate, ToldKey? known, IReadOnlyList<NodeId> holders)
+    public async Task RestoreAsync(Estate estate, Site site, ToldKey? known, IReadOnlyList<NodeId> holders)
     {
         var (admins, dealers, shares) = (estate.Admins, DealersAmong(estate, holders), new List<DealtBackup>());
         foreach (var (file, node) in dealers)
@@ -60,7 +60,7 @@ internal sealed record SharedBackup(KeyVersion Version, KeyEvidence Evidence, IR
             holders
         );
         admins.NoteOpenings(SharedRestore.Of(request, document.ToBytes()));
-        await admins.EnactAsync(estate.Home, request, (document with { Shares = shares.ConvertAll(Opened) }).ToBytes());
+        await admins.EnactAsync(site, request, (document with { Shares = shares.ConvertAll(Opened) }).ToBytes());
         foreach (var (file, node) in dealers)
             estate.World.Trace.Tell($"node {node} has dealt share {Read(file).Share} of version {Version.Number} from the backup");
 

@@ -53,6 +53,13 @@ internal sealed class SharedKey(Estate estate, KeyPolicy first, KeyKind kind, in
         await BackUpAsync();
     }
 
+    /// <summary>A site signs only while it is a holder.</summary>
+    public async Task TakeSitesBackAsync()
+    {
+        if (Estate.Sites.Except((await ToldKey.AskAsync(Home, Key)).Nodes.Select(Estate.SiteOf)).Any())
+            await ReshareAsync(Home, [.. AllNodes.Take(holders)]);
+    }
+
     /// <summary>Restores the key to other holders, from just enough of its files.</summary>
     public Task RestoreAsync(Dice dice) => RestoreAsync(_backup! with { Files = dice.Some(2, _backup.Files) }, DrawHolders(dice));
 
@@ -194,16 +201,25 @@ internal sealed class SharedKey(Estate estate, KeyPolicy first, KeyKind kind, in
         var now = Estate.World.Clock.Elapsed;
         if (now - (_beyondRepairSince ??= now) < BeforeRestoring)
             throw new SetbackException("too few holders have their shares, or are free");
-        await RestoreAsync(_backup!, nodes);
+        await RestoreAsync(_backup!, nodes, Estate.Sites.Count > 1 ? await FindBestInformedAsync() : Home);
         _beyondRepairSince = null;
     }
 
-    private async Task RestoreAsync(SharedBackup backup, IReadOnlyList<NodeId> nodes)
+    // As docs/more/sites.md says: a restore comes from a site that knows the newest policy.
+    private async Task<Site> FindBestInformedAsync()
     {
-        var told = await ToldKey.FindAsync(Home, Key);
+        var told = await Task.WhenAll(Estate.Sites.Select(site => ToldKey.FindAsync(site, Key)));
+        var numbers = told.Select(key => key is null ? 0 : KeyPolicy.Parse(key.Evidence.Policy.Span).Value.Number);
+        return Estate.Sites.Zip(numbers).MaxBy(one => one.Second).First;
+    }
+
+    private async Task RestoreAsync(SharedBackup backup, IReadOnlyList<NodeId> nodes, Site? site = null)
+    {
+        site ??= Home;
+        var told = await ToldKey.FindAsync(site, Key);
         if (HasForgedHistory && told is not null && Rejected is not null)
             told = told with { Evidence = ForgedHistory.With(told.Evidence, Rejected, Admins.Papers) };
         HasForgedHistory = false;
-        await backup.RestoreAsync(Estate, told, nodes);
+        await backup.RestoreAsync(Estate, site, told, nodes);
     }
 }

@@ -32,6 +32,8 @@ internal sealed class Ending(Scene scene, Task work)
         {
             await UntilAsync(Promise.RefreshEnds, () => shared.RefreshAsync(scene.Estate.Home));
             await UntilAsync(Promise.GridIsMended, shared.DemandWholeAsync);
+            if (scene.Estate.Sites.Count > 1)
+                await UntilAsync(Promise.GridIsMended, shared.TakeSitesBackAsync);
         }
 
         if (scene.Business is { } business)
