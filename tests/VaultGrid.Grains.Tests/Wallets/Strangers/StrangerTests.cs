@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using VaultGrid.Chain;
 using VaultGrid.Chain.Bitcoin;
 using VaultGrid.Chain.Evm;
@@ -208,19 +209,10 @@ public sealed class StrangerTests(WalletSite site) : WalletTests(site)
         Site.Bitcoin.Need();
         using var own = new TestWallet(71, coin: 1);
         using var outside = new BitcoinChain(Site.Faucet.Settings());
-        var first = own.Account.Type.AddressOf(own.Account.Key.Derive([0, 0]).Value.PublicKey, BitcoinNetwork.Regtest);
-        await Site.Faucet.FundAsync(first.Script, BitcoinAmount.SatoshiPerBitcoin);
+        await FundAsync(own);
         var payee = BitcoinAddress.Of(LockingScript.P2wsh([71]), BitcoinNetwork.Regtest)!;
         var hash = await SpendAsync(10_000_000, 20_000_000);
-        var account = await Site.OpenAsync(opening =>
-            opening with
-            {
-                Chain = "bitcoin:regtest",
-                KeyId = null,
-                OwnKey = own.Account.Key.ToString(),
-                Path = "m/84'/1'/0'",
-            }
-        );
+        var account = await OpenAsync(own);
 
         Assert.Equal(RefusalCode.InputMalformed, await AdoptAsync(account, new() { Hash = hash, Id = "a" }));
         foreach (var (id, amount) in new[] { ("a", "0.1"), ("b", "0.2") })
@@ -251,6 +243,53 @@ public sealed class StrangerTests(WalletSite site) : WalletTests(site)
             return signed.Id.ToString();
         }
     }
+
+    [Fact]
+    public async Task A_replaced_Bitcoin_transaction_is_not_adopted_and_its_replacement_is()
+    {
+        Site.Bitcoin.Need();
+        using var own = new TestWallet(171, coin: 1);
+        using var outside = new BitcoinChain(Site.Faucet.Settings());
+        await FundAsync(own);
+        var payee = BitcoinAddress.Of(LockingScript.P2wsh([171]), BitcoinNetwork.Regtest)!;
+        var account = await OpenAsync(own);
+        var order = account.Order("a", "0.1") with { To = payee.ToString() };
+        var (replaced, replacement) = (await SignAsync(10_000_000), await SignAsync(9_990_000));
+
+        // The node's wallet is made at the first look, and this node's doesn't search the pool then.
+        Assert.Empty(await ListAsync(account));
+        Assert.True((await outside.SendAsync(replaced)).IsAccepted);
+        AssertHeld(await account.TryAsync(order), replaced.Id.ToString());
+        await Site.Bitcoin.CallAsync("", "generateblock", "raw(53)", new JsonArray(Convert.ToHexString(replacement.ToBytes())));
+        await Site.Faucet.MineAsync(6);
+
+        Assert.Equal(RefusalCode.WalletConflict, await AdoptAsync(account, new() { Hash = replaced.Id.ToString(), Id = "a" }));
+        Assert.Null(await AdoptAsync(account, new() { Hash = replacement.Id.ToString(), Id = "a" }));
+        Assert.Null(await AdoptAsync(account, new() { Hash = replaced.Id.ToString(), None = true }));
+
+        Assert.Equal(RefusalCode.WalletConflict, (await account.TryAsync(order)).Refusal?.Code);
+        Assert.Equal(replacement.Id.ToString(), (await account.UntilAsync("a", Final)).Hash);
+
+        async Task<BitcoinTransaction> SignAsync(ulong amount) =>
+            BitcoinFaucet.Sign(own, (await outside.PrepareAsync(own.Account, [new Payee(payee.Script, amount)], BitcoinFaucet.Rate)).Value);
+    }
+
+    private async Task FundAsync(TestWallet own)
+    {
+        var first = own.Account.Type.AddressOf(own.Account.Key.Derive([0, 0]).Value.PublicKey, BitcoinNetwork.Regtest);
+        await Site.Faucet.FundAsync(first.Script, BitcoinAmount.SatoshiPerBitcoin);
+    }
+
+    private Task<TestAccount> OpenAsync(TestWallet own) =>
+        Site.OpenAsync(opening =>
+            opening with
+            {
+                Chain = "bitcoin:regtest",
+                KeyId = null,
+                OwnKey = own.Account.Key.ToString(),
+                Path = "m/84'/1'/0'",
+            }
+        );
 
     private static void AssertHeld<T>(Outcome<T> answer, string words)
         where T : notnull

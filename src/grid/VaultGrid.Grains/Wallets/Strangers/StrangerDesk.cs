@@ -157,8 +157,14 @@ internal sealed class StrangerDesk(
         if (!StrangerChoice.For(id, ordered, free).Is(out var chosen, out var refusal))
             return refusal;
 
-        // A held order isn't stored, so only the stranger that holds it knows its terms.
-        if (ordered is null && chosen.HeldId != id && await book.FindHoldingAsync(id) is { } holding && holding.Terms != chosen.Terms)
+        // A held order isn't stored, so only the stranger that holds it knows its terms. What has replaced that stranger may pay less.
+        if (
+            ordered is null
+            && chosen.HeldId != id
+            && await book.FindHoldingAsync(id) is { } holding
+            && holding.Terms != chosen.Terms
+            && await finder.CheckCanPayAsync(holding.Hash) is not { Code: RefusalCode.WalletConflict }
+        )
             return new Refusal(
                 RefusalCode.WalletConflict,
                 $"'{id}' was ordered with the payee and amount of {holding.Hash}, not of this transaction; explain that one first"
