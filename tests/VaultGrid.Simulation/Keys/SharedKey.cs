@@ -169,11 +169,11 @@ internal sealed class SharedKey(Estate estate, KeyPolicy first, KeyKind kind, in
         return null;
     }
 
-    // As 'doctor' advises, but only once the grid has long tried in vain: a node that it fails to tell must stay a fault.
+    // As the manual advises, but only once a grid that has lost data has long tried in vain. Any other keeper must stay a fault.
     private async Task ReplaceKeeperAsync()
     {
         const int InVain = 100;
-        var doubters = Estate.Enclaves.Where(enclave => enclave.UnprovenVersions > InVain).ToList();
+        var doubters = Estate.Enclaves.Where(enclave => Estate.HasForgotten && enclave.UnprovenVersions > InVain).ToList();
         if (doubters is [] || await FindKeeperAsync(doubters, (await ToldKey.AskAsync(Home, Key)).Version) is not { } keeper)
             return;
         keeper.Kill();

@@ -32,7 +32,7 @@ internal sealed class KeyBindings(SharedKeyDesk desk, IGrainFactory grains, KeyV
         return [.. answers.Select(answer => answer.Is(out var opening, out _) ? CurrentPlanOf(opening) : null).OfType<CeremonyPlan>()];
     }
 
-    /// <summary>Null where the holders' plans leave enough of them free, and neither a restore nor what the silo carries is stuck.</summary>
+    /// <summary>Null where the holders' plans leave enough of them free, and no restore or carried ceremony is stuck.</summary>
     public async Task<BindingReport?> FindAsync(List<CeremonyPlan> plans, List<CeremonyPlan> ofOthers, CancellationToken cancellationToken)
     {
         if (plans.Count <= Spare)

@@ -84,7 +84,7 @@ internal static class KeyCheck
             select Finding.Warning(
                 SiteSurvey.NameOf(key),
                 $"node {node} has left the holders, and still has a share",
-                "start the node; if this lasts although all holders have their shares, replace that node (docs/more/keys.md)"
+                "start the node; if this lasts, keep its disk, since the grid may be behind, and see docs/more/keys.md"
             )
         );
     }
