@@ -30,6 +30,8 @@ public sealed class WitnessedCeremonyTests
         };
         await other.RunAsync();
         Assert.Empty(voters);
+        var settle = new SettleCeremonyCall(await other.OpeningAsync(), []);
+        await grid["1/1"].RefusesAsync(RefusalCode.WitnessPending, settle, "what ends this ceremony");
 
         grid.Enclaves.CarryWords(true);
         foreach (var id in grid.All)
