@@ -49,6 +49,8 @@ public sealed class NodeWalletTests(BitcoinFaucet faucet) : IClassFixture<Bitcoi
         using var client = new BitcoinChain(faucet.Settings(node));
         await client.UnspentAsync(open.Account).Value();
 
+        // So new a node needs no reload of each wallet, which would only take time here.
+        node.Lie("getnetworkinfo", _ => new JsonObject { ["version"] = 240_000 });
         var (arrived, release) = (NewSignal(), NewSignal());
         var (running, most) = (0, 0);
         node.On("importmulti", async call =>
@@ -68,6 +70,7 @@ public sealed class NodeWalletTests(BitcoinFaucet faucet) : IClassFixture<Bitcoi
         release.SetResult();
         Assert.All(await opened, Assert.Empty);
         Assert.Equal(1, most);
+        Assert.Equal(1, node.CountOf("unloadwallet"));
         wallets.ForEach(wallet => wallet.Dispose());
     }
 

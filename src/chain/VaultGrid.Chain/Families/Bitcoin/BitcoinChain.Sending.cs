@@ -7,6 +7,8 @@ public sealed partial class BitcoinChain
 {
     private const int UsualConfirmations = 6;
 
+    private int FinalDepth => Settings.Confirmations ?? UsualConfirmations;
+
     /// <summary>
     /// Hands a transaction to all nodes and returns at the first acceptance. Store it before: after a crash, send the same bytes again.
     /// </summary>
@@ -44,7 +46,7 @@ public sealed partial class BitcoinChain
 
     /// <summary>True where a final block has spent one of a transaction's coins otherwise.</summary>
     public bool IsRuledOut(BitcoinStatus status) =>
-        status is { Stage: TransactionStage.Conflicted } && status.Confirmations >= (ulong)(Settings.Confirmations ?? UsualConfirmations);
+        status is { Stage: TransactionStage.Conflicted } && status.Confirmations >= (ulong)FinalDepth;
 
     /// <summary>
     /// Waits until a transaction has reached a stage or is <see cref="TransactionStage.Conflicted"/>, and reports each change.
@@ -76,7 +78,7 @@ public sealed partial class BitcoinChain
         {
             if (depth < 0)
                 return new(TransactionStage.Conflicted, (ulong)Math.Abs(depth));
-            var stage = depth >= (Settings.Confirmations ?? UsualConfirmations) ? TransactionStage.Final : TransactionStage.Included;
+            var stage = depth >= FinalDepth ? TransactionStage.Final : TransactionStage.Included;
             return new(stage, (ulong)depth, known.GetProperty("blockheight").GetUInt64(), known.Id("blockhash").ToString());
         }
 

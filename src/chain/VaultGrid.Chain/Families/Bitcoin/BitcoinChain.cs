@@ -49,9 +49,7 @@ public sealed partial class BitcoinChain : IDisposable
 
     /// <summary>The height of the newest final block (<see cref="ChainSettings.Confirmations"/>).</summary>
     public async Task<Outcome<ulong>> FinalHeightAsync(CancellationToken cancellationToken = default) =>
-        (await HeightAsync(cancellationToken)).Then<ulong>(height =>
-            height - Math.Min(height, (ulong)(Settings.Confirmations ?? UsualConfirmations) - 1)
-        );
+        (await HeightAsync(cancellationToken)).Then<ulong>(height => height - Math.Min(height, (ulong)FinalDepth - 1));
 
     /// <summary>
     /// The hash of the block at a height, as <see cref="BitcoinStatus"/> has it; <c>chain.unknown</c> where there is none.

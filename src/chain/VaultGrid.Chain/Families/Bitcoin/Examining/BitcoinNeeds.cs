@@ -44,6 +44,13 @@ public static class BitcoinNeeds
         Required("importmulti", NoCoins, (trial, method) => trial.KnockAtWalletAsync(method, new JsonArray()))
             .Called(WithoutDescriptors)
             .OnlyIf(trial => !trial.HasDescriptors),
+        Wanted(
+                "unloadwallet",
+                "A stranger that is in the pool before the account's wallet is made holds no order until it is mined.",
+                (trial, method) => trial.KnockAtWalletAsync(method)
+            )
+            .Called("before Core 24")
+            .OnlyIf(trial => !trial.SearchesPool),
         Wanted("getblockheader", "A rescan stops at pruned blocks, and a node that fell behind may stay left out.", (trial, method) =>
             trial.CallAsync(method, trial.Hash)
         ),

@@ -9,13 +9,16 @@ internal sealed class BitcoinTrial(RpcNode node, ChainSettings settings)
 
     private ulong? _height;
     private string? _hash;
+    private long? _version;
 
     public ulong Height => _height ?? throw ProbeException.Lacks("height");
 
     public string Hash => _hash ?? throw ProbeException.Lacks("block hash");
 
     /// <summary>Whether the node's new wallets have descriptors; null where it didn't tell its version.</summary>
-    public bool? HasDescriptors { get; private set; }
+    public bool? HasDescriptors => _version is null ? null : _version >= FirstVersionWithDescriptors;
+
+    public bool SearchesPool => _version >= WalletSearch.FirstVersionThatSearchesPool;
 
     public bool NeedsEstimates => settings is { Network: BitcoinNetwork.Mainnet, FallbackFeeRate: null };
 
@@ -33,8 +36,7 @@ internal sealed class BitcoinTrial(RpcNode node, ChainSettings settings)
     public async Task ReadHashAsync(string method, params JsonNode?[] parameters) =>
         _hash = new NBitcoin.uint256((await node.CallAsync(method, parameters)).Text()).ToString();
 
-    public async Task ReadVersionAsync(string method) =>
-        HasDescriptors = (await node.CallAsync(method)).GetProperty("version").GetInt64() >= FirstVersionWithDescriptors;
+    public async Task ReadVersionAsync(string method) => _version = (await node.CallAsync(method)).GetProperty("version").GetInt64();
 
     public Task ReadBlockAsync(string method) => ReadBlockAsync(method, Hash);
 

@@ -26,9 +26,28 @@ internal sealed class NodeWallet(string name, NodeWallets wallets)
         {
             // The node was restarted, or the wallet unloaded.
             await OpenedAsync(account, opening);
+        }
+
+        try
+        {
             return await _node.CallBelowAsync(_search!.Path, method, parameters);
         }
+        catch (NodeException failure) when (failure.Error?.Code == CoreErrors.WalletNotFound)
+        {
+            throw NotReady(failure);
+        }
     }
+
+    // Mostly another process is creating, loading, searching or unloading the same wallet.
+    private static bool IsContended(NodeException failure) =>
+        failure.Error?.Code
+            is CoreErrors.WalletError
+                or CoreErrors.WalletAlreadyLoaded
+                or CoreErrors.WalletAlreadyExists
+                or CoreErrors.WalletNotFound;
+
+    private NodeException NotReady(NodeException failure) =>
+        new(RefusalCode.ChainUnavailable, $"its wallet {name} isn't ready: {failure.Message}");
 
     private async Task<Opening> OpenedAsync(WatchedAccount account, Opening? outdated)
     {
@@ -84,11 +103,9 @@ internal sealed class NodeWallet(string name, NodeWallets wallets)
                 _search = new WalletSearch(loaded!, wallets);
             await _search!.CompleteAsync(account);
         }
-        catch (NodeException failure)
-            when (failure.Error?.Code is CoreErrors.WalletError or CoreErrors.WalletAlreadyLoaded or CoreErrors.WalletAlreadyExists)
+        catch (NodeException failure) when (IsContended(failure))
         {
-            // Mostly another process is creating, loading or searching the same wallet.
-            throw new NodeException(RefusalCode.ChainUnavailable, $"its wallet {name} isn't ready: {failure.Message}");
+            throw NotReady(failure);
         }
         catch (NodeException failure) when (failure.Error?.Code == RpcError.MethodNotFound)
         {

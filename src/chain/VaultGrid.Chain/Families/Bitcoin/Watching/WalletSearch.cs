@@ -6,6 +6,8 @@ namespace VaultGrid.Chain.Bitcoin;
 /// </summary>
 internal sealed class WalletSearch(string wallet, NodeWallets wallets)
 {
+    public const int FirstVersionThatSearchesPool = 240_000;
+
     private readonly RpcNode _node = wallets.Node;
 
     // When the node last said that it was searching.
@@ -39,6 +41,7 @@ internal sealed class WalletSearch(string wallet, NodeWallets wallets)
 
             if (_hasGaps)
                 await CheckGapsAsync(account);
+            await SearchPoolAsync();
             await imports.MarkFinishedAsync();
             (_hasGaps, _coinsOnChain, _lastSeenSearching) = (false, null, null);
         });
@@ -81,6 +84,26 @@ internal sealed class WalletSearch(string wallet, NodeWallets wallets)
             // A gateway may have cut the long call, while the search goes on.
             await IdleWalletAsync();
             throw;
+        }
+    }
+
+    // An older node shows a wallet its pool only while loading it. Unseen, a spend that waits there would have its order paid again.
+    private async Task SearchPoolAsync()
+    {
+        if ((await _node.IfOfferedAsync("getnetworkinfo"))?.Member("version")?.GetInt64() >= FirstVersionThatSearchesPool)
+            return;
+
+        // A failure from here on mustn't repeat the search of the chain, and unloading would wait for another process's search.
+        _lastSeenSearching = wallets.Time.GetTimestamp();
+        await IdleWalletAsync();
+        try
+        {
+            await _node.CallLongAsync(path: null, "unloadwallet", wallet);
+            await _node.CallLongAsync(path: null, "loadwallet", wallet);
+        }
+        catch (NodeException failure) when (failure.IsForbidden)
+        {
+            // An rpcwhitelist for an earlier version keeps working. The node's examination reports what it lacks.
         }
     }
 
