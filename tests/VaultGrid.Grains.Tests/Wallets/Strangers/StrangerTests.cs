@@ -252,17 +252,24 @@ public sealed class StrangerTests(WalletSite site) : WalletTests(site)
         using var outside = new BitcoinChain(Site.Faucet.Settings());
         await FundAsync(own);
         var payee = BitcoinAddress.Of(LockingScript.P2wsh([171]), BitcoinNetwork.Regtest)!;
+        var replaced = await SignAsync(payee.Script, 10_000_000);
+        var replacement = await SignAsync(payee.Script, 9_990_000);
+
+        // The stranger is in the pool before the node has a wallet for the account.
+        Assert.True((await outside.SendAsync(replaced)).IsAccepted);
         var account = await OpenAsync(own);
         var order = account.Order("a", "0.1") with { To = payee.ToString() };
-        var (replaced, replacement) = (await SignAsync(10_000_000), await SignAsync(9_990_000));
-
-        // The node's wallet is made at the first look, and this node's doesn't search the pool then.
-        Assert.Empty(await ListAsync(account));
-        Assert.True((await outside.SendAsync(replaced)).IsAccepted);
         AssertHeld(await account.TryAsync(order), replaced.Id.ToString());
         await Site.Bitcoin.CallAsync("", "generateblock", "raw(53)", new JsonArray(Convert.ToHexString(replacement.ToBytes())));
-        await Site.Faucet.MineAsync(6);
+        var toAnother = await PayAsync(LockingScript.P2wsh([172]), 10_000_000);
+        var larger = await PayAsync(payee.Script, 20_000_000);
+        var ofAnotherOrder = await PayAsync(payee.Script, 5_000_000);
+        await Site.Faucet.MineAsync(3);
+        await ListAsync(account);
+        AssertHeld(await account.TryAsync(account.Order("b", "0.05") with { To = order.To }), ofAnotherOrder);
 
+        foreach (var unrelated in new[] { toAnother, larger, ofAnotherOrder })
+            Assert.Equal(RefusalCode.WalletConflict, await AdoptAsync(account, new() { Hash = unrelated, Id = "a" }));
         Assert.Equal(RefusalCode.WalletConflict, await AdoptAsync(account, new() { Hash = replaced.Id.ToString(), Id = "a" }));
         Assert.Null(await AdoptAsync(account, new() { Hash = replacement.Id.ToString(), Id = "a" }));
         Assert.Null(await AdoptAsync(account, new() { Hash = replaced.Id.ToString(), None = true }));
@@ -270,8 +277,16 @@ public sealed class StrangerTests(WalletSite site) : WalletTests(site)
         Assert.Equal(RefusalCode.WalletConflict, (await account.TryAsync(order)).Refusal?.Code);
         Assert.Equal(replacement.Id.ToString(), (await account.UntilAsync("a", Final)).Hash);
 
-        async Task<BitcoinTransaction> SignAsync(ulong amount) =>
-            BitcoinFaucet.Sign(own, (await outside.PrepareAsync(own.Account, [new Payee(payee.Script, amount)], BitcoinFaucet.Rate)).Value);
+        async Task<string> PayAsync(LockingScript to, ulong amount)
+        {
+            var signed = await SignAsync(to, amount);
+            Assert.True((await outside.SendAsync(signed)).IsAccepted);
+            await Site.Faucet.MineAsync(1);
+            return signed.Id.ToString();
+        }
+
+        async Task<BitcoinTransaction> SignAsync(LockingScript to, ulong amount) =>
+            BitcoinFaucet.Sign(own, (await outside.PrepareAsync(own.Account, [new Payee(to, amount)], BitcoinFaucet.Rate)).Value);
     }
 
     private async Task FundAsync(TestWallet own)

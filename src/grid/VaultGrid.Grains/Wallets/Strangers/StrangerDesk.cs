@@ -157,13 +157,13 @@ internal sealed class StrangerDesk(
         if (!StrangerChoice.For(id, ordered, free).Is(out var chosen, out var refusal))
             return refusal;
 
-        // A held order isn't stored, so only the stranger that holds it knows its terms. What has replaced that stranger may pay less.
+        // A held order isn't stored, so only the stranger that holds it knows its terms.
         if (
             ordered is null
             && chosen.HeldId != id
             && await book.FindHoldingAsync(id) is { } holding
             && holding.Terms != chosen.Terms
-            && await finder.CheckCanPayAsync(holding.Hash) is not { Code: RefusalCode.WalletConflict }
+            && !await MayReplaceAsync(chosen, holding)
         )
             return new Refusal(
                 RefusalCode.WalletConflict,
@@ -187,6 +187,13 @@ internal sealed class StrangerDesk(
         _notedWhole = hash;
         return null;
     }
+
+    // A replacement pays the same payee, perhaps less for a higher fee. What holds another order is more likely to have paid that one.
+    private async Task<bool> MayReplaceAsync(Stranger one, Stranger replaced) =>
+        one.HeldId is null
+        && one.Terms.To == replaced.Terms.To
+        && one.Terms.Amount <= replaced.Terms.Amount
+        && await finder.CheckCanPayAsync(replaced.Hash) is { Code: RefusalCode.WalletConflict };
 
     private async Task<Outcome<Payment>> PayAsync(
         Payment? stored,
