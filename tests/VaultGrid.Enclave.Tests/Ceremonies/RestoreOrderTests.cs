@@ -110,6 +110,25 @@ public sealed class RestoreOrderTests(ResharingSite site) : IClassFixture<Reshar
     }
 
     [Fact]
+    public async Task Voter_that_took_a_policy_before_the_certificate_follows_once_the_restored_key_has_it()
+    {
+        var key = await NewKeyAsync();
+        var restore = key.Restore(await key.ApprovedAsync(key.Request(["1/1", .. New[..2]], New[..2]), [2, 3]));
+        restore.Tamper = (message, to) => to == Shared.Holder("1/1") && TestCeremony.IsVote(message) ? [] : [message];
+        var learn = new LearnVersionCall((await restore.RunAsync()).Certified, null, default, []);
+        var change = Change(key, days: 30);
+        await Away.AskAsync(change);
+        await Away.RefusesAsync(RefusalCode.PolicySuperseded, await VouchedAsync(learn, key));
+
+        key = await EnactAsync(key, change, New[..2]);
+        await Away.AskAsync(await VouchedAsync(learn, key));
+
+        var share = await Shared.ShareAsync("1/1", key.Key);
+        Assert.Equal((learn.Certified.Version.Number, ShareState.Missing), (share.Certified.Version.Number, share.State));
+        await Away.RefusesAsync(RefusalCode.SessionUnknown, new BindingCeremonyCall(key.Key, null));
+    }
+
+    [Fact]
     public async Task Holder_keeps_its_share_if_the_change_after_its_policy_comes_without_approvals()
     {
         var (key, learn) = await RestoreAsync(await NewKeyAsync());
@@ -164,7 +183,9 @@ public sealed class RestoreOrderTests(ResharingSite site) : IClassFixture<Reshar
     private async Task<LearnVersionCall> VouchedAsync(LearnVersionCall learn, BackedUpKey key)
     {
         var call = new VouchCall(key.Key, learn.Certified.Version.Hash(), key.Evidence.PolicyHash);
-        ReadOnlyMemory<byte>[] proofs = [await Shared[New[0]].AskAsync(call), await Shared[New[1]].AskAsync(call)];
+        var proofs = new List<ReadOnlyMemory<byte>>();
+        foreach (var node in learn.Certified.Version.Holders.Select(holder => holder.Node.ToString()))
+            proofs.Add(New.Take(2).Contains(node) ? await Shared[node].AskAsync(call) : default);
         return learn with { Evidence = key.Evidence, Voucher = new(learn.Certified.Version, call.Policy, proofs) };
     }
 }

@@ -64,13 +64,17 @@ internal sealed class ShareUse(
         // Where its share is sealed here the certificate finishes the ceremony: whoever voted has checked all the rest.
         if (table.VotedFor(version, state) is var (ceremony, birth))
         {
-            if (
-                !evidence.Verify(call.Certified, birth, state).Is(out _, out refusal)
-                || !ceremony.Finish(call.Certified, context).Is(out _, out refusal)
-            )
+            if (!evidence.Verify(call.Certified, birth, state).Is(out _, out refusal))
                 return refusal;
-            table.EndOver();
-            return default(Done);
+            if (ceremony.Finish(call.Certified, context).Is(out _, out refusal))
+            {
+                table.EndOver();
+                return default(Done);
+            }
+
+            // A policy came between its vote and the restore's end. Like an absent holder, it follows once the restored key is as far.
+            if (refusal.Code != RefusalCode.PolicySuperseded || !HasCaughtUp(call, state))
+                return refusal;
         }
 
         if (!state.Keys.Find(version.Key).Is(out var key, out refusal))
@@ -79,6 +83,9 @@ internal sealed class ShareUse(
             return refusal;
         return version.Number > found.Share.Version ? LearnLater(call, key, found.Share, context) : LearnPolicies(call, key, context);
     }
+
+    private bool HasCaughtUp(LearnVersionCall call, VaultState state) =>
+        state.Keys.Find(call.Certified.Version.Key).Is(out var key, out _) && _order.HistoryUnder(call, key, isBacked: true) is not null;
 
     private Outcome<Done> LearnLater(LearnVersionCall call, VaultKey key, Share part, CallContext context)
     {
