@@ -100,6 +100,10 @@ internal sealed partial class SharedKeyGrain
         if (key.Nodes.Contains(node))
             return true;
 
+        if ((await desk.ShareAsync(GrainFactory, node, key.Version.Key, cancellationToken)).Is(out var said, out _) && said.Node == node)
+            await SpreadVersionAsync(said, cancellationToken);
+        key = Known().Value;
+
         // Also a node that isn't listed as a former holder: the database may have been lost while it was away.
         await BringVersionsAsync(key, node, cancellationToken);
         return false;

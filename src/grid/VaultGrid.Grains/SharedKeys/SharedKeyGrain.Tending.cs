@@ -1,3 +1,5 @@
+using VaultGrid.Enclave.Contracts;
+
 namespace VaultGrid.Grains.SharedKeys;
 
 /// <content>What the grid does for a key without being asked: versions to who missed them or left, shares to who lost them, a refresh when
@@ -84,12 +86,15 @@ internal sealed partial class SharedKeyGrain
         // A database that was restored may be behind the holders in anything; later a grid that is alone misses only versions, in a crash.
         var survey = isFirst ? await CatchUpAsync(key, cancellationToken) : await SurveyAsync(key, cancellationToken);
         await LearnVersionAsync(survey.Census, survey.Key, cancellationToken);
+        foreach (var said in survey.Census.Told.Select(entry => entry.Said).OfType<ShareStatement>())
+            await SpreadVersionAsync(said, cancellationToken);
         if (kept.State.IsDeleted || Known().Value.Version.Number > survey.Key.Version.Number)
             return false;
 
         // A site that has left the holders may ask nothing more of them.
         var isWell = !survey.Key.Nodes.Any(desk.Sites.IsLocal) || await TendHoldersAsync(survey, cancellationToken);
-        return isWell && kept.State.Pending.IsEmpty && kept.State.Former.All(holder => holder.IsTold);
+        var isNobodyAhead = survey.Census.Told.All(entry => (entry.Said?.Certified.Version.Number ?? 0) <= survey.Key.Version.Number);
+        return isWell && isNobodyAhead && kept.State.Pending.IsEmpty && kept.State.Former.All(holder => holder.IsTold);
     }
 
     // True where nothing was to be done.

@@ -17,20 +17,11 @@ internal sealed partial class SharedKeyGrain
         var policy = key.PolicyHash;
         bool IsCurrent(PolicyVoucher voucher) =>
             voucher.Policy == policy && (!key.WasRestored || voucher.Version.Number == key.Version.Number);
-        int Given(PolicyVoucher? voucher) => voucher is not null && IsCurrent(voucher) ? voucher.Proofs.Count(proof => !proof.IsEmpty) : 0;
+        int Given(PolicyVoucher? voucher) => voucher is not null && IsCurrent(voucher) ? ProofsIn(voucher) : 0;
         if (Given(key.Voucher) >= key.Nodes.Count)
             return;
 
-        var call = new VouchCall(key.Version.Key, key.Version.Hash(), policy);
-        var answers = await desk.AwaitMostAsync(
-            [.. key.Nodes.Select(node => desk.AskAsync(GrainFactory, node, call, cancellationToken))],
-            key.Version.Faulty
-        );
-        var renewed = new PolicyVoucher(
-            key.Version,
-            policy,
-            [.. answers.Select(answer => answer.Is(out var proof, out _) ? proof : default)]
-        );
+        var renewed = await CollectVoucherAsync(key.Version, policy, cancellationToken);
         if (Given(renewed) <= Math.Max(key.Version.Faulty, Given(key.Voucher)))
             return;
 
@@ -45,5 +36,17 @@ internal sealed partial class SharedKeyGrain
                     : state,
             cancellationToken
         );
+    }
+
+    private static int ProofsIn(PolicyVoucher voucher) => voucher.Proofs.Count(proof => !proof.IsEmpty);
+
+    private async Task<PolicyVoucher> CollectVoucherAsync(KeyVersion version, Hash256 policy, CancellationToken cancellationToken)
+    {
+        var call = new VouchCall(version.Key, version.Hash(), policy);
+        var answers = await desk.AwaitMostAsync(
+            [.. version.Holders.Select(holder => desk.AskAsync(GrainFactory, holder.Node, call, cancellationToken))],
+            version.Faulty
+        );
+        return new PolicyVoucher(version, policy, [.. answers.Select(answer => answer.Is(out var proof, out _) ? proof : default)]);
     }
 }
