@@ -69,7 +69,7 @@ internal sealed class SharedKey(Estate estate, KeyPolicy first, KeyKind kind, in
     public override async Task MendAsync()
     {
         var told = await ToldKey.FindAsync(Home, Key);
-        if (told is null || NeedsRestore(await StatusAsync()))
+        if (told is null || await NeedsRestoreAsync())
         {
             await RestoreInTimeAsync(told?.Nodes ?? _backup!.Holders);
             return;
@@ -142,8 +142,14 @@ internal sealed class SharedKey(Estate estate, KeyPolicy first, KeyKind kind, in
     }
 
     // As the guide's KeySurvey.
-    private static bool NeedsRestore(SharedKeyStatus key) =>
-        key.Holders.Count(share => share.State == "held") <= key.Faulty || key.Binding is { CanEnd: false };
+    private async Task<bool> NeedsRestoreAsync()
+    {
+        var asked = Home.Grid.SharedKeys.GetAsync(Key, default);
+        if ((await asked).Refusal?.Code == RefusalCode.KeyUnknown)
+            return true;
+        var key = await asked.OrSetback();
+        return key.Holders.Count(share => share.State == "held") <= key.Faulty || key.Binding is { CanEnd: false };
+    }
 
     private static async Task EndsAsync(string what, Task<Outcome<CeremonyStatus>> call)
     {

@@ -34,7 +34,11 @@ internal sealed class SharedKeyBridgeGrain(BridgeAdmission admission, SharedKeyD
         EnterAsync(() => KeyGrain(key).GetAsync(cancellationToken));
 
     public Task<Answer<SharedKeyEvidenceReport>> GetEvidenceAsync(Hash256 key, CancellationToken cancellationToken) =>
-        EnterAsync(() => KeyGrain(key).GetEvidenceAsync(cancellationToken));
+        EnterAsync(async () =>
+        {
+            var told = await KeyGrain(key).GetEvidenceAsync(cancellationToken);
+            return await new SurvivorEvidence(desk, GrainFactory, key).CompleteAsync(told, cancellationToken);
+        });
 
     public Task<Answer<MessageSignatureReport>> SignAsync(Hash256 key, SignMessage command, CancellationToken cancellationToken) =>
         EnterAsync(async () =>
