@@ -14,9 +14,12 @@ internal sealed class ChainJudge(Desk desk, Withdrawals withdrawals, Deposits de
         Listed.Check();
         foreach (var one in withdrawals.All)
             Check(one, TimesPaid(one));
+
+        // A restore begins totals anew, as its approvers are told (docs/build/rules.md).
+        var allowed = desk.Total * (1 + desk.Estate.Restores);
         var byOwnCalls = withdrawals.All.Where(one => one.ApprovedAt is null).Sum(TimesPaid);
-        if (byOwnCalls > desk.Total)
-            desk.World.Break(Promise.TotalHolds, $"own calls have paid {byOwnCalls} under a total of {desk.Total}");
+        if (byOwnCalls > allowed)
+            desk.World.Break(Promise.TotalHolds, $"own calls have paid {byOwnCalls}, where the total allows {allowed}");
         foreach (var address in deposits.Addresses.Where(address => Uncredited(address) < 0))
             desk.World.Break(Promise.DepositCreditedOnce, $"{address} is credited {-Uncredited(address)} units more than it got");
     }
