@@ -45,6 +45,10 @@ internal sealed partial class VaultSite
             );
             from.Open();
             to.Open();
+
+            // The silo may be in a commit. The driver repeats a command that meets the lock, but not a backup.
+            using var waitForLock = new SqliteCommand("PRAGMA busy_timeout=30000", to);
+            waitForLock.ExecuteNonQuery();
             from.BackupDatabase(to);
         }
     }
