@@ -10,8 +10,14 @@ internal sealed class KeyJudge(World world) : INonceWitness
     private readonly Dictionary<uint, Hash256> _versions = [];
     private readonly Dictionary<Hash256, ulong> _policies = [];
     private readonly Dictionary<(Hash256 Device, Hash256 Version), byte> _seen = [];
+    private readonly HashSet<uint> _approvedRestores = [];
 
     public OrderJudge Order { get; } = new(world);
+
+    /// <summary>How many approved restores came into force at some node, whatever their callers were told.</summary>
+    public int Restores => _approvedRestores.Count(_versions.ContainsKey);
+
+    public void Approved(RestoreSharedKeyRequest restore) => _approvedRestores.Add(restore.ShareVersion);
 
     public void Spent(SessionHeader header, int place, ReadOnlySpan<byte> nonce, Hash256? approval)
     {

@@ -60,7 +60,7 @@ internal sealed record SharedBackup(KeyVersion Version, KeyEvidence Evidence, IR
             holders
         );
         admins.NoteOpenings(SharedRestore.Of(request, document.ToBytes()));
-        estate.Restores++;
+        estate.Judge.Approved(request);
         await admins.EnactAsync(site, request, (document with { Shares = shares.ConvertAll(Opened) }).ToBytes());
         foreach (var (file, node) in dealers)
             estate.World.Trace.Tell($"node {node} has dealt share {Read(file).Share} of version {Version.Number} from the backup");

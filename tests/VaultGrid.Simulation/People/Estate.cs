@@ -43,9 +43,6 @@ internal sealed class Estate
     /// <summary>A database has gone back, or was lost.</summary>
     public bool HasForgotten { get; set; }
 
-    /// <summary>The restores of a shared key that administrators have approved. One whose answer is lost may have ended too.</summary>
-    public int Restores { get; set; }
-
     public Site SiteOf(NodeId node) => Sites.Single(site => site.Cluster == node.Cluster);
 
     public NamedDevices DevicesOf(IEnumerable<NodeId> nodes) => NamedDevices.Of(nodes.Select(node => Devices[node]));

@@ -16,7 +16,7 @@ internal sealed class ChainJudge(Desk desk, Withdrawals withdrawals, Deposits de
             Check(one, TimesPaid(one));
 
         // A restore begins totals anew, as its approvers are told (docs/build/rules.md).
-        var allowed = desk.Total * (1 + desk.Estate.Restores);
+        var allowed = desk.Total * (1 + desk.Estate.Judge.Restores);
         var byOwnCalls = withdrawals.All.Where(one => one.ApprovedAt is null).Sum(TimesPaid);
         if (byOwnCalls > allowed)
             desk.World.Break(Promise.TotalHolds, $"own calls have paid {byOwnCalls}, where the total allows {allowed}");
