@@ -42,11 +42,7 @@ internal static class BenchmarkCommand
         "--tolerate",
         $"how many percent of the processors others may use ({Referee.UsualPercent})"
     );
-    private static readonly Option<int?> Soak = AtLeast(
-        100,
-        "--soak",
-        $"how many requests the group 'soak' makes ({SoakRows.Usual}); a million takes ten minutes"
-    );
+    private static readonly Option<int?> Soak = AtLeast(100, "--soak", $"how many requests the group 'soak' makes ({SoakRows.Usual})");
     private static readonly Option<string?> Rows = new("--rows")
     {
         Description = "where a process that measures a part leaves its rows",

@@ -30,6 +30,9 @@ internal sealed class TogetherGrid : IAsyncDisposable
     /// <summary>Processor time that the enclave processes have used.</summary>
     public TimeSpan EnclaveTime() => Usage.Time(_grid.Nodes.Select(node => node.Process.Id));
 
+    public Task SettleAsync(CancellationToken cancellationToken) =>
+        Usage.SettleAsync(() => Rate.ProcessorTime() + EnclaveTime(), cancellationToken);
+
     public static async Task<TogetherGrid> BringUpAsync(CancellationToken cancellationToken)
     {
         var options = new LocalGridOptions

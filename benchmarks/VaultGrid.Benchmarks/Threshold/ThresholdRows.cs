@@ -84,7 +84,7 @@ internal static class ThresholdRows
             if (prepared > 0)
                 await grid.FillAsync(key, prepared, cancellationToken);
             await SignAsync(grid, key, prepared > 0 ? 1 : 8, WarmedUp, cancellationToken);
-            await Usage.SettleAsync(() => Rate.ProcessorTime() + grid.EnclaveTime(), cancellationToken);
+            await grid.SettleAsync(cancellationToken);
         }
     }
 
@@ -119,19 +119,18 @@ internal static class ThresholdRows
     )
     {
         var (name, threshold, key) = what;
-        var bound = new[] { ThresholdWork.Of(threshold), ThresholdWork.Of(threshold) };
+
+        // Not between the rounds: there the enclaves draw noise ahead, and would take the cores from the limit.
+        await grid.SettleAsync(cancellationToken);
+        report.Add(Alone(name), "1/s", Rate.Of(effort, threads: 2, () => ThresholdWork.Of(threshold)));
         foreach (var (callers, requests) in effort.IsGlance ? Loads[..1] : Loads)
         {
-            List<double> bounds = [],
-                rates = [],
+            List<double> rates = [],
                 inside = [],
                 all = [];
             var count = effort.Count(requests);
             for (var round = 0; round < effort.Rounds; round++)
             {
-                // The bound is taken beside each round, so that both see the same machine.
-                if (callers == 64)
-                    bounds.Add(Rate.Round(bound, effort.Round, out _));
                 var (own, theirs) = (Rate.ProcessorTime(), grid.EnclaveTime());
                 rates.Add((await SignAsync(grid, key, callers, count, cancellationToken)).PerSecond);
                 var (ownUsed, theirsUsed) = (Rate.ProcessorTime() - own, grid.EnclaveTime() - theirs);
@@ -143,8 +142,6 @@ internal static class ThresholdRows
                 CultureInfo.InvariantCulture,
                 $"threshold ecdsa throughput {name}, {callers} caller{(callers == 1 ? "" : "s")}"
             );
-            if (callers == 64)
-                report.Add(Alone(name), "1/s", Sample.Of(bounds));
             report.AddLimited(row, "1/s", Sample.Of(rates), Alone(name));
             if (callers != 64)
                 continue;
