@@ -110,6 +110,21 @@ public sealed class RestoreOrderTests(ResharingSite site) : IClassFixture<Reshar
     }
 
     [Fact]
+    public async Task Holder_that_is_not_shown_the_request_follows_known_voters_and_keeps_its_later_policy()
+    {
+        var key = await NewKeyAsync();
+        var approved = await key.ApprovedAsync(key.Request([.. Old[1..], New[0]], Old[1..]), [2, 3]);
+        var learn = new LearnVersionCall((await key.Restore(approved).RunAsync()).Certified, null, default, []);
+        key = await EnactAsync(key, Change(key, days: 30), "1/1");
+
+        await Away.RefusesAsync(RefusalCode.PolicySuperseded, learn with { Request = approved.Request, Approvals = approved.Approvals });
+        await Away.AskAsync(learn);
+
+        Assert.Equal(key.Evidence.PolicyHash, Away.Inside.Key(key.Key).Policies.CurrentHash);
+        Assert.Equal(ShareState.Released, (await Shared.ShareAsync("1/1", key.Key)).State);
+    }
+
+    [Fact]
     public async Task Voter_that_took_a_policy_before_the_certificate_follows_once_the_restored_key_has_it()
     {
         var key = await NewKeyAsync();
