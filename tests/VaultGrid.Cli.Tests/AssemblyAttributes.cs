@@ -1,1 +1,4 @@
+using System.Runtime.Versioning;
+
+[assembly: SupportedOSPlatform("linux")]
 [assembly: AssemblyFixture(typeof(PatientSilos))]

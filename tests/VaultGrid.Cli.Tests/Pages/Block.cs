@@ -8,6 +8,9 @@ internal sealed record Block(string Place, string Language, IReadOnlyDictionary<
 
     public bool IsCommand => Language == "sh";
 
+    /// <summary>The comment <c>up: …</c>, whose text is the grid's options.</summary>
+    public bool StartsGrid => Language == "up";
+
     public bool Runs => IsCommand && !Has("skip");
 
     public bool Has(string word) => Words.ContainsKey(word);

@@ -21,7 +21,7 @@ internal sealed partial record Page(string Name, string Text)
     ];
 
     /// <summary>The blocks that define <c>approve</c> and <c>enact</c> on a development grid.</summary>
-    public static IEnumerable<Block> Prelude => Named("start/first-payment.md").Blocks().Where(block => block.Has("prelude"));
+    private static IEnumerable<Block> Prelude => Named("start/first-payment.md").Blocks().Where(block => block.Has("prelude"));
 
     /// <summary>The text outside of code blocks.</summary>
     public string Prose => Fenced().Replace(Text, "");
@@ -48,8 +48,8 @@ internal sealed partial record Page(string Name, string Text)
     {
         List<Block> done = Needs("shares") is [var name] ? [.. shell.Single(page => page.Name == name).Steps(shell)] : [];
         return Blocks()
-            .SelectMany(block => block.Language == "up" ? GridUp(block) : [block])
-            .Where(block => block.Runs || block.Has("file"))
+            .SelectMany(block => block.StartsGrid ? Prelude.Prepend(block) : [block])
+            .Where(block => block.Runs || block.StartsGrid || block.Has("file"))
             .SkipWhile((block, place) => place < done.Count && done[place].Text == block.Text && done[place].Output == block.Output);
     }
 
@@ -87,17 +87,6 @@ internal sealed partial record Page(string Name, string Text)
             .Select(Load);
 
     private static Page Load(string path) => new(Path.GetRelativePath(Repository.PathOf("docs"), path), File.ReadAllText(path));
-
-    // What docs/start/first-payment.md has a reader do, with the options in the comment "up: …".
-    private static IEnumerable<Block> GridUp(Block comment) =>
-        [
-            new(comment.Place, "sh", new Dictionary<string, string> { ["background"] = "" }, $"vaultgrid grid up {comment.Text}\n")
-            {
-                Output = "Ctrl-C stops it",
-            },
-            new(comment.Place, "sh", comment.Words, "eval \"$(grep -E '^  (export|cd) ' \"$OUTPUT\")\"\n"),
-            .. Prelude,
-        ];
 
     private Block Read(Match block) =>
         new(

@@ -3,7 +3,6 @@ using System.Globalization;
 using System.Text.RegularExpressions;
 using VaultGrid.Cli.Tests.Scripts;
 using VaultGrid.LocalGrid;
-using VaultGrid.Model;
 
 namespace VaultGrid.Cli.Tests.Pages;
 
@@ -15,6 +14,9 @@ internal sealed class PageRun(Page first, Action<string>? transcript = null)
 
     /// <summary>Pages outside the manual that go on in the same shell.</summary>
     public IReadOnlyList<Page> Sequels { get; init; } = [];
+
+    /// <summary>A fault ends the page's <see cref="WarmProgram"/>, so such a page gets none that other tests have warmed.</summary>
+    public bool IsMeantToFail { get; init; }
 
     /// <summary>Where the page and the product first differ; null where they don't.</summary>
     public async Task<string?> FirstFaultAsync()
@@ -30,27 +32,6 @@ internal sealed class PageRun(Page first, Action<string>? transcript = null)
         }
     }
 
-    private static async Task<LocalVaultGrid> BringUpAsync(string[] needs, bool isShared)
-    {
-        var settings = needs.Select(need => need.Split('=', 2)).ToDictionary(need => need[0], need => need[1]);
-        int Take(string name) => settings.Remove(name, out var count) ? int.Parse(count, CultureInfo.InvariantCulture) : 1;
-        var options = new LocalGridOptions
-        {
-            Inside = new SiloInside(),
-            Clusters = Take("clusters"),
-            Nodes = Take("nodes"),
-            Settings = settings,
-        };
-        var grid = await LocalVaultGrid.BringUpAsync(
-            isShared ? options with { Nodes = 3, Custody = KeyCustody.Shared } : options,
-            KeyId.Parse("treasury"),
-            TimeProvider.System,
-            TestContext.Current.CancellationToken
-        );
-        File.Copy(Repository.PathOf("samples", "ethereum-transfer.json"), Path.Combine(grid.Ceremony.Directory, "transfer.json"));
-        return grid;
-    }
-
     private static Task<LocalSites> BringUpSitesAsync(string count) =>
         LocalSites.BringUpAsync(
             new LocalSitesOptions
@@ -62,8 +43,10 @@ internal sealed class PageRun(Page first, Action<string>? transcript = null)
             TestContext.Current.CancellationToken
         );
 
-    private static async Task<string?> FaultOfAsync(Block block, Shell shell)
+    private static async Task<string?> FaultOfAsync(Block block, Shell shell, PageGrid grid)
     {
+        if (block.StartsGrid)
+            return await grid.StartAsync(block.Text, shell, TestContext.Current.CancellationToken);
         if (block.Words.TryGetValue("file", out var file))
             return await shell.WriteAsync(file, block.Text) ? null : "can't be written";
 
@@ -92,32 +75,27 @@ internal sealed class PageRun(Page first, Action<string>? transcript = null)
 
     private async Task<string?> FirstFaultAsync(DirectoryInfo folder)
     {
-        var pages = WithFreePorts().ConvertAll(SmallGrid.Fit);
+        var pages = WithFreePorts();
         var blocks = pages.SelectMany(page => page.Steps(pages)).ToList();
         if (blocks.Count == 0)
             return null;
 
-        await using var grid = pages[0].Needs("grid") is { } needs ? await BringUpAsync(needs, SmallGrid.NeedsSharedKey(pages[0])) : null;
-        if (grid is not null)
-            blocks.InsertRange(0, Page.Prelude);
-
+        await using var grid = new PageGrid(Path.Combine(folder.FullName, "grid"));
         await using var sites = pages[0].Needs("sites") is [var count] ? await BringUpSitesAsync(count) : null;
-        var home = grid?.Ceremony.Directory ?? sites?.Directory ?? folder.CreateSubdirectory("home").FullName;
+        var home = sites?.Directory ?? folder.CreateSubdirectory("home").FullName;
         var clock = pages[0].Needs("clock") is null ? null : await MovedClock.EnvironmentAsync(folder.FullName);
 
         // SoftHSM reads its variable once in a process, and sees only the tokens that are there then.
-        var own = first.Needs("softhsm") is null ? clock : new(clock ?? []) { ["SOFTHSM2_CONF"] = Path.Combine(home, "softhsm2.conf") };
-        var warm = own is null ? WarmProgram.Rent() : WarmProgram.Start(own);
-        var exported =
-            grid is not null ? GridEnvironment.Of(grid)
-            : sites is not null ? GridEnvironment.Of(sites)
-            : clock ?? [];
+        var tokens = Path.Combine(first.Needs("up") is null ? home : grid.Home, "softhsm2.conf");
+        var own = first.Needs("softhsm") is null ? clock : new(clock ?? []) { ["SOFTHSM2_CONF"] = tokens };
+        var warm = own is null && !IsMeantToFail ? WarmProgram.Rent() : WarmProgram.Start(own ?? []);
+        var exported = sites is not null ? GridEnvironment.Of(sites) : clock ?? [];
         var environment = new Dictionary<string, string>(exported) { ["WARM"] = warm.Pipes };
         var isReusable = false;
         try
         {
             await using var shell = new Shell(folder.FullName, home, environment);
-            var fault = await FollowAsync(blocks, shell);
+            var fault = await FollowAsync(blocks, shell, grid);
             isReusable = fault is null && own is null;
             return fault;
         }
@@ -130,14 +108,14 @@ internal sealed class PageRun(Page first, Action<string>? transcript = null)
         }
     }
 
-    private async Task<string?> FollowAsync(List<Block> blocks, Shell shell)
+    private async Task<string?> FollowAsync(List<Block> blocks, Shell shell, PageGrid grid)
     {
         foreach (var block in blocks)
         {
             string? fault;
             try
             {
-                fault = await FaultOfAsync(block, shell);
+                fault = await FaultOfAsync(block, shell, grid);
             }
             catch (TimeoutException)
             {

@@ -6,25 +6,15 @@ namespace VaultGrid.Cli.Tests.Pages;
 /// </summary>
 public sealed class PageTests(ITestOutputHelper output)
 {
-    private const string Readme = "../README.md";
-
     private static readonly string[]? Chosen = Environment.GetEnvironmentVariable("VAULTGRID_PAGE")?.Split(',');
 
-    public static TheoryData<string> Pages =>
-        [.. from page in Page.All where page.Follows is null && page.Name != Readme && IsChosen(page) select page.Name];
+    public static TheoryData<string> Pages => [.. from page in Page.All where page.Follows is null && IsChosen(page) select page.Name];
 
     [Fact]
     public void No_page_is_left_out_by_continuing_one_that_does_not_run() =>
         Assert.Empty(
             Page.All.Except(Page.All.Where(page => page.Follows is null).SelectMany(page => page.WithSequels())).Select(page => page.Name)
         );
-
-    [Fact, Quick]
-    public Task Readme_works_as_written()
-    {
-        Assert.SkipUnless(IsChosen(Page.Named(Readme)), "VAULTGRID_PAGE names other pages.");
-        return Page_works_as_written(Readme);
-    }
 
     [Theory(SkipTestWithoutData = true), MemberData(nameof(Pages))]
     public async Task Page_works_as_written(string name)

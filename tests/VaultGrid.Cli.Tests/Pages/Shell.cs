@@ -38,7 +38,7 @@ internal sealed class Shell : IAsyncDisposable
     }
 
     /// <summary>What the last block has printed so far.</summary>
-    public string Printed => File.ReadAllText($"{LastBlock}.out");
+    public string Printed => _blocks == 0 ? "" : File.ReadAllText($"{LastBlock}.out");
 
     private string LastBlock => Path.Combine(_folder, $"block-{_blocks}");
 
@@ -56,6 +56,16 @@ internal sealed class Shell : IAsyncDisposable
     public Task<bool> IsRunningAsync() => AskAsync("probe");
 
     public Task<bool> WriteAsync(string file, string text) => OrderAsync("write", text, file);
+
+    /// <summary>The exported variables whose names begin with a prefix.</summary>
+    public async Task<Dictionary<string, string>> ExportedAsync(string prefix)
+    {
+        _ = await RunAsync($"env -0 | sed -zn '/^{prefix}/p'");
+        return Printed
+            .Split('\0', StringSplitOptions.RemoveEmptyEntries)
+            .Select(variable => variable.Split('=', 2))
+            .ToDictionary(parts => parts[0], parts => parts[1]);
+    }
 
     public async ValueTask DisposeAsync()
     {
