@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using System.Globalization;
 using VaultGrid.Client.Secrets;
 using VaultGrid.Demo;
 using VaultGrid.Testing.Postgres;
@@ -49,10 +48,8 @@ public sealed class CeremonyChaosTests(ITestOutputHelper output)
     {
         if (PostgresServer.Programs is null)
             Assert.Skip("PostgreSQL is not installed");
-        var rounds = Setting("VAULTGRID_CHAOS_ROUNDS") ?? 0;
-        Assert.SkipWhen(rounds == 0, "'make chaos' and SOAK=1 run this. Otherwise the simulator's lives kill ceremonies.");
-        Fault[] faults = [.. Faults];
-        var seed = Setting("VAULTGRID_CHAOS_SEED") ?? Environment.TickCount;
+        Fault[] faults = ChaosSettings.Rounds is null ? Enum.GetValues<Fault>() : [.. Faults];
+        var (rounds, seed) = (ChaosSettings.Rounds ?? faults.Length, ChaosSettings.Seed);
         output.WriteLine($"seed {seed}, {rounds} rounds");
 #pragma warning disable CA5394 // reproducible faults, not a secret
         var random = new Random(seed);
@@ -140,11 +137,6 @@ public sealed class CeremonyChaosTests(ITestOutputHelper output)
 
         output.WriteLine($"{rounds * keys.Length} versions in {Stopwatch.GetElapsedTime(started).TotalSeconds:0} s");
     }
-
-    private static int? Setting(string name) =>
-        int.TryParse(Environment.GetEnvironmentVariable(name), NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var value)
-            ? value
-            : null;
 
     // New shares for the same holders, or for four of the five.
     private static RequestDocument Next(LocalVaultGrid grid, VerifiedKey key, Random random)

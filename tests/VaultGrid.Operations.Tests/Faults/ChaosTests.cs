@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using System.Globalization;
 
 namespace VaultGrid.Operations.Tests.Faults;
 
@@ -20,14 +19,12 @@ public sealed class ChaosTests(ITestOutputHelper output)
     [Fact]
     public async Task Whatever_is_killed_nothing_acknowledged_is_lost_and_callers_can_try_again()
     {
-        var rounds = Setting("VAULTGRID_CHAOS_ROUNDS") ?? 0;
-        Assert.SkipWhen(rounds == 0, "'make chaos' and SOAK=1 run this.");
-        var seed = Setting("VAULTGRID_CHAOS_SEED") ?? Environment.TickCount;
+        var (rounds, seed) = (ChaosSettings.Rounds ?? Kinds, ChaosSettings.Seed);
         output.WriteLine($"seed {seed}, {rounds} rounds");
 #pragma warning disable CA5394 // reproducible faults, not a secret
         var random = new Random(seed);
         await using var grid = await LocalVaultGrid.BringUpAsync(
-            new LocalGridOptions(),
+            new LocalGridOptions { Settings = PatientSilos.Settings },
             KeyId.Parse("treasury"),
             TimeProvider.System,
             Token
@@ -73,11 +70,6 @@ public sealed class ChaosTests(ITestOutputHelper output)
         );
         Assert.True(acknowledged.Requests.Count >= rounds, "the load did nothing");
     }
-
-    private static int? Setting(string name) =>
-        int.TryParse(Environment.GetEnvironmentVariable(name), NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var value)
-            ? value
-            : null;
 
     private static List<LocalProcess> Victims(LocalVaultGrid grid, int kind, int node) =>
         kind switch

@@ -12,8 +12,6 @@ public sealed class SiloTests(ITestOutputHelper output)
 {
     private const string NextVariable = "VAULTGRID_NEXT";
     private const string AnswersVariable = "VAULTGRID_SILO_ANSWERS";
-    private const int Callers = 8;
-    private const int UsualAnswers = 3 * Callers;
 
     private static readonly ClusterId Cluster = new(1);
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(60);
@@ -23,24 +21,26 @@ public sealed class SiloTests(ITestOutputHelper output)
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
+    private static bool IsOrdinaryRun =>
+        Environment.GetEnvironmentVariable(NextVariable) is null && Environment.GetEnvironmentVariable(AnswersVariable) is null;
+
     // An ordinary run has one silo killed and one replaced; `make silos` has each.
-    private static int Disturbed =>
-        Environment.GetEnvironmentVariable(NextVariable) is null && Environment.GetEnvironmentVariable(AnswersVariable) is null
-            ? 1
-            : int.MaxValue;
+    private static int Disturbed => IsOrdinaryRun ? 1 : int.MaxValue;
+
+    private static int Callers => IsOrdinaryRun ? 3 : 8;
 
     private static int Answers =>
         int.TryParse(Environment.GetEnvironmentVariable(AnswersVariable), NumberStyles.None, CultureInfo.InvariantCulture, out var answers)
             ? answers
-            : UsualAnswers;
+            : 3 * Callers;
 
     [Fact]
     [Slow]
     public async Task Silos_are_killed_added_replaced_and_hang_under_load_and_nothing_acknowledged_is_lost()
     {
-        Assert.SkipUnless(Soak.IsOn || Environment.GetEnvironmentVariable(NextVariable) is not null, "'make silos' and SOAK=1 run this.");
         var options = new LocalGridOptions { Silos = 3, StepTimeout = TimeSpan.FromMinutes(2) };
         await using var grid = await LocalVaultGrid.BringUpAsync(options, KeyId.Parse("treasury"), TimeProvider.System, Token);
+        await AssertEachSiloAnswersForItselfAsync(grid);
         var key = (await grid.Client.GetKeyAsync(Cluster, KeyId.Parse("treasury"), Token)).Value;
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(Token);
         var load = new SteadyLoad(grid, key, Callers);
@@ -68,6 +68,16 @@ public sealed class SiloTests(ITestOutputHelper output)
         Assert.Contains("1 to 9 silos", refused.Message, StringComparison.Ordinal);
         await using var grid = LocalVaultGrid.Prepare(new LocalGridOptions(), TimeProvider.System);
         await Assert.ThrowsAsync<LocalGridException>(() => grid.AddSiloAsync(Token));
+    }
+
+    // The doctor's facts of hosts are checked on this grid, since three more silos would be dear.
+    private static async Task AssertEachSiloAnswersForItselfAsync(LocalVaultGrid grid)
+    {
+        var hosts = (await grid.Client.GetHostsAsync(Token)).Value;
+
+        Assert.Equal(3, hosts.Silos.DistinctBy(silo => silo.Name).Count());
+        Assert.All(hosts.Silos, silo => Assert.Equal((hosts.Relay.Version, null, null), (silo.Version, silo.Disk, silo.Problem)));
+        Assert.All(hosts.Nodes, node => Assert.NotNull(node.Machine));
     }
 
     private static async Task DisturbAsync(LocalVaultGrid grid, Func<string, Task> tellAsync)
