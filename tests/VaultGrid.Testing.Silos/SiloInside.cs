@@ -12,6 +12,9 @@ public sealed class SiloInside : ISiloInside
 {
     private WebApplication? _silo;
 
+    /// <summary>Settings that override the grid's; null takes a setting away.</summary>
+    public IReadOnlyDictionary<string, string?> Overrides { get; init; } = new Dictionary<string, string?>();
+
     public bool IsRunning => _silo is not null;
 
     public IGrainFactory Grains =>
@@ -25,6 +28,8 @@ public sealed class SiloInside : ISiloInside
     {
         await DisposeAsync();
         var all = settings.ToDictionary(setting => setting.Key, string? (setting) => setting.Value);
+        foreach (var (name, value) in Overrides)
+            all[name] = value;
         all.TryAdd("Logging:LogLevel:Default", "Warning");
         all.TryAdd($"Logging:LogLevel:{typeof(LifeNotices).FullName}", "Warning");
         _silo = SiloHost.Build(configuration, all);

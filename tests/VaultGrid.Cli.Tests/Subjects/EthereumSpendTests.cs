@@ -20,14 +20,14 @@ public sealed class EthereumSpendTests(LiveGrid live)
     // A contract whose whole code is the byte that stops.
     private static readonly byte[] Creation = Convert.FromHexString("6001600c60003960016000f300");
 
-    [Fact, Quick]
+    [Fact]
     public async Task A_clusters_own_key_signs_transactions_that_a_node_mines()
     {
         using var desk = new Desk(live.Grid);
         await MinesAsync(desk, "treasury", "m/44'/60'/0'/0/5");
     }
 
-    [Fact, Quick]
+    [Fact]
     public async Task A_key_of_several_clusters_signs_transactions_that_a_node_mines()
     {
         using var desk = new Desk(live.Grid);
@@ -35,7 +35,7 @@ public sealed class EthereumSpendTests(LiveGrid live)
         await MinesAsync(desk, "joint-payer", "m/44/60/0/0/5");
     }
 
-    [Fact, Quick]
+    [Fact]
     public async Task A_shared_key_signs_transactions_that_a_node_mines()
     {
         using var desk = new Desk(live.Grid);
