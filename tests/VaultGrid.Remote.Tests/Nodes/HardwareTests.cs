@@ -13,7 +13,7 @@ public sealed class HardwareTests
     [Fact]
     public void A_token_seals_a_node_gives_it_randomness_and_locks_a_device()
     {
-        Assert.SkipWhen(SoftHsm.Module is null, "SoftHSM2 is not installed");
+        Assert.SkipWhen(SoftHsm.Module is null, "SoftHSM2 is not installed (eng/setup test)");
         Environment.SetEnvironmentVariable("SOFTHSM2_CONF", SoftHsm.Instance.Configuration);
         var pin = SoftHsm.Instance.PinFile();
         Use(
@@ -31,7 +31,7 @@ public sealed class HardwareTests
     [Fact]
     public void A_TPM_seals_a_node_gives_it_randomness_and_locks_a_device()
     {
-        Assert.SkipUnless(SoftTpm.IsInstalled, "swtpm is not installed");
+        Assert.SkipUnless(SoftTpm.IsInstalled, "swtpm is not installed (eng/setup test)");
         using var tpm = new SoftTpm();
         Use("tpm", new() { ["--tpm-tcti"] = tpm.Tcti, ["--tpm-pcrs"] = "7" }, () => tpm.Extend(7));
     }

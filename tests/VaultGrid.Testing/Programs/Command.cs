@@ -29,6 +29,11 @@ public static class Command
             await process.StandardInput.BaseStream.WriteAsync(input);
         process.StandardInput.Close();
         await process.WaitForExitAsync();
-        return new CommandResult(process.ExitCode, await output, await error);
+        var result = new CommandResult(process.ExitCode, await output, await error);
+
+        // Many tests assert only on the exit code, so their failure wouldn't name the cause.
+        if (result.ExitCode != 0 && Prerequisite.MissingIn(result.Error) is { } missing)
+            Assert.Skip(missing.SkipReason);
+        return result;
     }
 }

@@ -17,7 +17,10 @@ public static class OtherLibrary
     )
     {
         var folder = Repository.PathOf("tests", "vectors");
-        Assert.SkipUnless(Directory.Exists(Repository.PathOf("tests", "node_modules", package)), "npm ci was not run in tests");
+        Assert.SkipUnless(
+            Directory.Exists(Repository.PathOf("tests", "node_modules", package)),
+            $"{package} is not installed (eng/setup test)"
+        );
         var start = new ProcessStartInfo("node", script)
         {
             WorkingDirectory = folder,

@@ -29,7 +29,7 @@ public static class PublicVectors
     {
         var folder = Folder();
         if (folder is null)
-            Assert.Skip($"No public vectors: {Variable} is not set and ../shared/vectors is not beside the checkout.");
+            Assert.Skip($"No public vectors: get them as tests/vectors/README.md says, and name their folder in {Variable}.");
         return System.IO.Path.Combine(folder, relative);
     }
 
