@@ -18,11 +18,12 @@ public sealed class DemoRun : IAsyncLifetime, ICollectionFixture<DemoRun>
 
     public async ValueTask InitializeAsync()
     {
+        var binaries = new DirectoryInfo(AppContext.BaseDirectory);
         Result = await Command.RunAsync(
             "env",
             [
                 "VAULTGRID_BIN=",
-                Repository.PathOf("bin", "vaultgrid-demo"),
+                Path.Combine(binaries.FullName, "..", "..", "VaultGrid.Demo", binaries.Name, "VaultGrid.Demo"),
                 "--transaction",
                 Repository.PathOf("samples", "ethereum-transfer.json"),
                 "--out",

@@ -11,31 +11,18 @@ namespace VaultGrid.Testing.Guards;
 /// </summary>
 public sealed partial class ReachedRefusals : IDisposable
 {
-    private static readonly string[] Filters = ["-class", "-method", "-namespace", "-trait", "-filter", "-id", "-list"];
-
     // eng/test runs the tests in two tiers. The first leaves the numbers of the refusals that it reached in this file; the second judges.
     private static readonly string? Handover = Environment.GetEnvironmentVariable("VAULTGRID_REACHED");
 
     public ReachedRefusals() => Refusals.Watch();
 
-    // Whoever runs some tests is told nothing of the others. A run without the slow tests counts as whole.
-    private static bool IsWhole =>
-        Environment.GetEnvironmentVariable("VAULTGRID_GUARDS_LOG") is null
-        && !Environment
-            .GetCommandLineArgs()
-            .Where(argument => argument != "-trait-")
-            .Any(argument =>
-                Array.Exists(Filters, filter => argument.TrimStart('-').StartsWith(filter[1..], StringComparison.OrdinalIgnoreCase))
-            );
-
     public void Dispose()
     {
+        // Only eng/test knows that a run is whole: an IDE selects tests without a trace on the command line.
         if (Handover is null)
-        {
-            if (IsWhole)
-                Judge([]);
-        }
-        else if (File.Exists(Handover))
+            return;
+
+        if (File.Exists(Handover))
         {
             var earlier = JsonSerializer.Deserialize<HashSet<int>>(File.ReadAllText(Handover))!;
             File.Delete(Handover);
