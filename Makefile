@@ -9,7 +9,7 @@ export CONFIGURATION
 # Analyzers take as long as the compiler. ANALYZE=1 runs them, as .ci/run does; so do editors and a plain `dotnet build`.
 export RunAnalyzers := $(if $(filter 1,$(ANALYZE)),true,false)
 
-.PHONY: help format build programs demo device enclave image test-image docs footprint counts picture test-build precompiled test test-grids test-slow test-all check conformance simulate chaos silos sites manifests kubernetes systemd fuzz mutate bench timing up install packages typescript clean setup
+.PHONY: help format lint build programs demo device enclave image test-image docs footprint counts picture precompiled test test-grids test-slow test-all conformance simulate chaos silos sites manifests kubernetes systemd fuzz mutate bench timing up install packages typescript clean setup
 .DEFAULT_GOAL := help
 
 help: ## say what there is
@@ -23,6 +23,11 @@ build: setup ## build everything; launchers land in bin/
 
 format: ## format all C# at 140 columns
 	@eng/format
+
+lint: ## check the format of C#, and new scripts with shellcheck, oxlint and tsc
+	@eng/setup lint
+	@eng/format --check
+	@eng/lint
 
 programs:
 	@eng/setup chain
@@ -47,21 +52,19 @@ test-image: precompiled image ## boot that image under QEMU, and sign with it
 	@eng/setup qemu
 	@VAULTGRID_IMAGE=$(CURDIR)/artifacts/image eng/only VaultGrid.System.Tests -class '*.ImageTests'
 
-test-build:
-	@eng/setup run
-	@eng/setup test & eng/build; built=$$?; wait $$! && exit $$built
-
 # It pays only for the tiers that start many processes.
-precompiled: test-build
+precompiled: setup
+	@eng/setup test & eng/build; built=$$?; wait $$! && exit $$built
 	@eng/precompile
 
-check: setup ## build one AREA, such as AREA=Model, and run its tests that start no process
-	@eng/check "$(AREA)"
+TESTS ?= $(notdir $(wildcard tests/*.Tests))
 
-test: test-build ## run the quick tests: all that start no process, the README, and a payment for each custody
+test: ## run the quick tests of every part, and make a payment on the recommended set-up (TESTS names some projects)
+	@eng/setup quick
+	@eng/build eng/tiers/VaultGrid.Tiers.csproj $(foreach project,$(TESTS),tests/$(project)/$(project).csproj)
 	@eng/test quick
 
-test-grids: precompiled ## run the tests that start processes: grids, the browser, the manual's pages
+test-grids: precompiled ## run the long tables and the tests that start processes: grids, the browser, the manual's pages
 	@eng/test grids
 
 test-slow: precompiled ## run the slow tests: chaos, keys' lives, released grids, installation
@@ -70,16 +73,16 @@ test-slow: precompiled ## run the slow tests: chaos, keys' lives, released grids
 test-all: precompiled ## run all three tiers; ANALYZE=1 runs the analyzers too, SOAK=1 makes the long tests long
 	@eng/test quick grids slow
 
-docs: build ## write docs/reference/commands.md, docs/reference/codes.md and the tables of methods from the code
+docs: setup ## write docs/reference/commands.md, docs/reference/codes.md and the tables of methods from the code
 	@VAULTGRID_RECORD=docs eng/only VaultGrid.Cli.Tests -class '*.ReferenceTests'
 	@VAULTGRID_RECORD=docs eng/only VaultGrid.Chain.Tests -class '*.NeedListTests'
 
 footprint: setup ## write the enclave's footprint.txt from its call graph
-	@eng/build tests/VaultGrid.Architecture.Tests/VaultGrid.Architecture.Tests.csproj
 	@VAULTGRID_RECORD=footprint eng/only VaultGrid.Architecture.Tests -class '*.FootprintTests'
 
-counts: test-build ## write the simulator's counts.txt, and list a payment's statements on PostgreSQL
-	@VAULTGRID_RECORD=counts eng/only VaultGrid.Grains.Tests -parallel none -explicit on -class '*.CountTests' -class '*.PostgresCountReport'
+counts: ## write the simulator's counts.txt, and list a payment's statements on PostgreSQL
+	@eng/setup quick
+	@VAULTGRID_RECORD=counts LOOP=0 eng/only VaultGrid.Grains.Tests -parallel none -explicit on -class '*.CountTests' -class '*.PostgresCountReport'
 
 picture: ## photograph the console of a development grid, as docs/console.png
 	@eng/setup test
@@ -87,34 +90,25 @@ picture: ## photograph the console of a development grid, as docs/console.png
 	@eng/picture docs/console.png
 
 conformance: ## test the wallet against your development node: EVM=URL, or BITCOIN=URL CREDENTIALS=FILE; else on Hardhat and litecoind
-	@eng/setup $(if $(EVM)$(BITCOIN),conformance,test)
-	@eng/build tests/VaultGrid.Sdk.Tests/VaultGrid.Sdk.Tests.csproj
+	@eng/setup $(if $(EVM)$(BITCOIN),quick,test)
 	@eng/conformance
 
 simulate: setup ## run lives of a grid under a simulated clock: the listed ones, SEEDS=N new ones, or VAULTGRID_SEED=… again
-	@eng/build tests/VaultGrid.Simulation/VaultGrid.Simulation.csproj
 	@eng/simulate $(if $(SEEDS),--seeds $(SEEDS))
 
 ROUNDS ?= 200
 HOURS ?= 1
 
-chaos: ## kill enclaves, silo, everything under load, ROUNDS times (200)
-	@eng/setup test
-	@eng/build
-	@eng/precompile
+chaos: precompiled ## kill enclaves, silo, everything under load, ROUNDS times (200)
 	@VAULTGRID_CHAOS_ROUNDS=$(ROUNDS) eng/only VaultGrid.Operations.Tests -class '*ChaosTests'
 
 silos: ## kill, add and replace silos under load, into a version with other messages
 	@eng/setup test
-	@eng/build
 	@eng/silos
 
 FAULTS ?= all
 
-sites: ## four sites share keys under a stream of calls; each is killed, paused, wiped and lies (FAULTS=paused:2,lying:1 picks some)
-	@eng/setup test
-	@eng/build
-	@eng/precompile
+sites: precompiled ## four sites share keys under a stream of calls; each is killed, paused, wiped and lies (FAULTS=paused:2,lying:1 picks some)
 	@VAULTGRID_SITE_FAULTS=$(FAULTS) eng/only VaultGrid.Operations.Tests -class '*.SitesTests'
 	@cat artifacts/sites/counts.txt
 
@@ -134,7 +128,6 @@ systemd: ## run a desk under Debian 12's and 13's systemd, installed from a clon
 
 fuzz: ## throw bytes at every parser for HOURS hours (1); what it finds lands in tests/fuzz/corpus
 	@eng/setup test
-	@eng/build
 	@VAULTGRID_FUZZ_HOURS=$(HOURS) eng/only VaultGrid.Enclave.Tests -class '*FuzzTests'
 	@VAULTGRID_FUZZ_HOURS=$(HOURS) eng/only VaultGrid.Cli.Tests -class '*ListFuzzTests'
 

@@ -7,7 +7,11 @@ namespace VaultGrid.Tiers;
 /// <param name="EntryPoints">All that xUnit calls for it: the method, and the set-up and clean-up of its class and fixtures.</param>
 internal sealed record TestMethod(string Name, IReadOnlyList<MethodDefinition> EntryPoints)
 {
-    public bool IsMarkedQuick => EntryPoints[0].CustomAttributes.Any(attribute => attribute.AttributeType.Name == "QuickAttribute");
+    /// <summary>True if the method or its class has an attribute, such as <c>Quick</c>.</summary>
+    public bool IsMarked(string label) =>
+        EntryPoints[0]
+            .CustomAttributes.Concat(EntryPoints[0].DeclaringType.CustomAttributes)
+            .Any(attribute => attribute.AttributeType.Name == $"{label}Attribute");
 
     public static IEnumerable<TestMethod> In(ModuleDefinition module) =>
         from type in module.GetTypes()

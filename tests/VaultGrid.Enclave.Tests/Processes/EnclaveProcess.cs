@@ -28,7 +28,7 @@ internal sealed class EnclaveProcess : IAsyncDisposable
     public static string Native =>
         Repository.PathOf(".build", "enclave", "vaultgrid-enclave") is var native && File.Exists(native)
             ? native
-            : throw Xunit.Sdk.SkipException.ForSkip("eng/precompile has not compiled the enclave");
+            : throw Xunit.Sdk.SkipException.ForSkip("missing the native enclave: run 'make precompiled'");
 
     /// <summary>True where a test is about <see cref="Native"/>.</summary>
     public bool IsNative { get; init; }
