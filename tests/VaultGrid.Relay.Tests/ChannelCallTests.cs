@@ -3,6 +3,7 @@ using VaultGrid.Relay.Tests.Grid;
 namespace VaultGrid.Relay.Tests;
 
 /// <summary>Relays that no network connects: every call of the interface goes over the gap and back.</summary>
+[Long]
 public sealed class ChannelCallTests(ChannelFixture fixture) : IClassFixture<ChannelFixture>
 {
     public static TheoryData<string> Methods => [.. RoundTripTests.Calls.Keys];

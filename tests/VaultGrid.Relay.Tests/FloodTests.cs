@@ -8,6 +8,7 @@ using VaultGrid.Relay.Tests.Grid;
 namespace VaultGrid.Relay.Tests;
 
 /// <summary>Many at once: who trickles, who floods, who only connects; and somebody honest beside them.</summary>
+[Long]
 public sealed class FloodTests(RelayFixture fixture, ITestOutputHelper output) : IClassFixture<RelayFixture>
 {
     private static readonly int Tricklers = Soak.Cases(120);

@@ -6,6 +6,7 @@ using VaultGrid.Relay.Tests.Grid;
 namespace VaultGrid.Relay.Tests;
 
 /// <summary>Bad input: the right problem, the right status, nothing passed on.</summary>
+[Long]
 public sealed class InputTests : IClassFixture<RelayFixture>, IDisposable
 {
     private const string Good = """{"request":"0x7b7d"}""";

@@ -9,6 +9,7 @@ namespace VaultGrid.Relay.Tests;
 /// Bytes that nobody meant, as bodies of every message of the REST interface: read, or refused as no such JSON, and what was read is
 /// written the same again.
 /// </summary>
+[Long]
 public sealed class JsonFuzzTests(ITestOutputHelper output)
 {
     private static readonly int UsualInputs = Soak.Cases(400);

@@ -7,6 +7,7 @@ using VaultGrid.Relay.Tests.Grid;
 namespace VaultGrid.Relay.Tests;
 
 /// <summary>Too much, too fast, too slow.</summary>
+[Long]
 public sealed class LimitTests(RelayFixture fixture) : IClassFixture<RelayFixture>
 {
     [Fact]

@@ -3,6 +3,7 @@ using VaultGrid.Relay.Tests.Grid;
 namespace VaultGrid.Relay.Tests;
 
 /// <summary>Every method of the interface through the SDK, TLS, the relay and back, with every member of every message set.</summary>
+[Long]
 public sealed class RoundTripTests(RelayFixture fixture) : IClassFixture<RelayFixture>
 {
     private static readonly ClusterId Cluster = new(3);

@@ -5,6 +5,7 @@ namespace VaultGrid.Relay.Tests;
 /// <summary>
 /// Every method of the Trusts' interface through the SDK, TLS, the relay and back, with every member of every message set.
 /// </summary>
+[Long]
 public sealed class TrustRoundTripTests(RelayFixture fixture) : IClassFixture<RelayFixture>
 {
     private static readonly Hash256 Trust = Hash256.Sha256([1]);

@@ -29,7 +29,7 @@ public sealed class UnreachedTypeTests
         AssertNone(Types.Where(type => type.IsReached && type.IsSetAside), "Stop using these, or move them out of Obsolete");
 
     // Quick like its neighbours, so that the assemblies are read in one tier only.
-    [Fact, Quick]
+    [Fact]
     public void No_specification_names_an_unreached_type()
     {
         // A name that a reached type has too means that type.

@@ -5,6 +5,7 @@ using VaultGrid.Model.Json;
 
 namespace VaultGrid.Ceremony.Tests.Authorities;
 
+[Long]
 public class AuthorityStorageTests
 {
     private static readonly NodeId Node = NodeId.Parse("1/2");

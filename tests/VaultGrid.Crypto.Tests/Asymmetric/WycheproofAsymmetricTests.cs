@@ -1,5 +1,6 @@
 namespace VaultGrid.Crypto.Tests;
 
+[Long]
 public sealed class WycheproofAsymmetricTests
 {
     [Theory]

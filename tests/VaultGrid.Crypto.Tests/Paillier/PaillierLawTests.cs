@@ -3,6 +3,7 @@ using VaultGrid.Crypto.Groups;
 
 namespace VaultGrid.Crypto.Tests;
 
+[Long]
 public sealed class PaillierLawTests
 {
     private static readonly PaillierPrivateKey Key = PaillierKeys.Shared;

@@ -2,6 +2,7 @@ using System.Numerics;
 
 namespace VaultGrid.Crypto.Tests;
 
+[Long]
 public sealed class PrimeSquareTests
 {
     [Theory]

@@ -7,6 +7,7 @@ namespace VaultGrid.Crypto.Tests;
 /// Parsers of input from outside, on random and damaged input: each answers with a value or a refusal, never an exception, and whatever it
 /// accepts it writes again as it was read, so no value has two encodings.
 /// </summary>
+[Long]
 public sealed class ParserRobustnessTests
 {
     private const int Rounds = 30_000;

@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 
 namespace VaultGrid.Crypto.Tests.Wrapping;
 
+[Long]
 public sealed class WrapKeyTests
 {
     public static TheoryData<WrapKeyKind> Kinds => [.. Enum.GetValues<WrapKeyKind>()];

@@ -3,6 +3,7 @@ namespace VaultGrid.Enclave.Tests;
 /// <summary>
 /// A holder comes back after days: what the others did meanwhile it learns from them, long after the approvals have run out.
 /// </summary>
+[Long]
 public sealed class AwayHolderTests
 {
     private static readonly TimeSpan Away = TimeSpan.FromDays(3);

@@ -6,6 +6,7 @@ namespace VaultGrid.Enclave.Tests;
 /// A coordinator that lies divides the holders of a key among ceremonies of which none can end. Another one ends them, and the key gets its
 /// next version.
 /// </summary>
+[Long]
 public sealed class DividedHoldersTests
 {
     [Theory, InlineData(true, false), InlineData(false, false), InlineData(true, true), InlineData(false, true)]

@@ -6,6 +6,7 @@ namespace VaultGrid.Enclave.Tests;
 /// Any f holders die at any step of any ceremony while the key is used: the others finish, signatures never stop, and who comes back gets
 /// its share.
 /// </summary>
+[Long]
 public sealed class KilledAtAnyStepTests
 {
     private static readonly string[] Four = ["1/1", "1/2", "2/1", "2/2"],

@@ -4,6 +4,7 @@ namespace VaultGrid.Enclave.Tests;
 /// Every enclave is killed at every moment of the write that puts a new version in force: it comes back with the old one or the new one,
 /// and all end with the new.
 /// </summary>
+[Long]
 public sealed class KilledWhileSavingTests
 {
     [Fact]

@@ -1,6 +1,7 @@
 namespace VaultGrid.Enclave.Tests;
 
 /// <summary>New shares of the same key: always exactly one usable sharing, and what was replaced is of no use.</summary>
+[Long]
 public sealed class NewVersionTests
 {
     [Fact]

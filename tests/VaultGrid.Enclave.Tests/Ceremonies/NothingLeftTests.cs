@@ -1,6 +1,7 @@
 namespace VaultGrid.Enclave.Tests;
 
 /// <summary>What is over leaves no secret: not in memory, and not in a journal.</summary>
+[Long]
 public sealed class NothingLeftTests
 {
     [Fact]

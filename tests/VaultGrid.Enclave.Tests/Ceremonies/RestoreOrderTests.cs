@@ -4,6 +4,7 @@ using VaultGrid.Model.Certificates;
 namespace VaultGrid.Enclave.Tests;
 
 /// <summary>What a restore carries, and what came after it, is told by signatures of named devices and of shares.</summary>
+[Long]
 public sealed class RestoreOrderTests(ResharingSite site) : IClassFixture<ResharingSite>
 {
     private const KeyKind Kind = KeyKind.Ed25519;

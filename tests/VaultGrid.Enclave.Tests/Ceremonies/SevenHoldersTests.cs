@@ -3,6 +3,7 @@ using VaultGrid.Protocols.Frost;
 namespace VaultGrid.Enclave.Tests;
 
 /// <summary>(7, 2) through enclaves: any three sign, and two that are dead from the beginning stop nothing.</summary>
+[Long]
 public sealed class SevenHoldersTests
 {
     private static readonly string[] Holders = ["1/1", "1/2", "1/3", "1/4", "2/1", "2/2", "2/3"];

@@ -5,6 +5,7 @@ namespace VaultGrid.Enclave.Tests;
 /// <summary>
 /// Whoever has voted for a version keeps its new share until a certificate decides, whatever it hears, from whom, and in which order.
 /// </summary>
+[Long]
 public sealed class VotedVersionTests
 {
     [Theory, InlineData(false), InlineData(true)]

@@ -4,6 +4,7 @@ namespace VaultGrid.Enclave.Tests;
 
 /// <summary>The silos' coordinator and real enclaves, without Orleans or a real clock.</summary>
 [ByChance]
+[Long]
 public sealed class LossyCeremonyTests
 {
     private static readonly string[] Holders = ["1/1", "1/2", "1/3", "1/4"];

@@ -1,6 +1,7 @@
 namespace VaultGrid.Enclave.Tests;
 
 /// <summary>A dealt key on its way into the enclaves of three clusters: wrap keys, import, copies, the store.</summary>
+[Long]
 public sealed class DealTests : IAsyncLifetime
 {
     private static readonly KeyId Shared = KeyId.Parse("shared");

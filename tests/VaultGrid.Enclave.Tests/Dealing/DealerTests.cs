@@ -7,6 +7,7 @@ namespace VaultGrid.Enclave.Tests;
 /// <summary>
 /// The dealer's program against real enclaves: what it wraps is imported and signs, and what it should refuse it refuses.
 /// </summary>
+[Long]
 public sealed class DealerTests : IAsyncLifetime
 {
     private static readonly RandomNumberGenerator Random = RandomNumberGenerator.Create();

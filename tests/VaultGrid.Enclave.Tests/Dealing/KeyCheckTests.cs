@@ -1,6 +1,7 @@
 namespace VaultGrid.Enclave.Tests;
 
 /// <summary>Parts of keys are checked while they are held: one that decays in memory is found by the audit and named.</summary>
+[Long]
 public sealed class KeyCheckTests : IAsyncLifetime
 {
     private readonly ThresholdGrid _grid = new(clusters: 2);

@@ -4,6 +4,7 @@ using VaultGrid.Testing.Tee;
 namespace VaultGrid.Enclave.Tests;
 
 /// <summary>Who is sent a share: not a node that fails the record's demand, and not one that was revoked meanwhile.</summary>
+[Long]
 public sealed class DemandedShareTests : IAsyncLifetime
 {
     private const string Last = "1/4";

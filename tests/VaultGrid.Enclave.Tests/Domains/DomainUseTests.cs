@@ -4,6 +4,7 @@ using VaultGrid.Model.Certificates;
 namespace VaultGrid.Enclave.Tests;
 
 /// <summary>Clients use Domains: each kind of master key, on any HSM of the Trust, through rotations and restarts.</summary>
+[Long]
 public sealed class DomainUseTests : IAsyncLifetime
 {
     private readonly DomainGrid _grid = new();

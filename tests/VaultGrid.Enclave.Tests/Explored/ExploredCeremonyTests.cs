@@ -4,6 +4,7 @@ namespace VaultGrid.Enclave.Tests;
 /// Two ceremonies of one key at once, in whatever order everything happens: one version of a number, one vote of each enclave, enough
 /// shares that fit, and nobody accused who doesn't lie.
 /// </summary>
+[Long]
 public sealed class ExploredCeremonyTests
 {
     private static readonly int Refreshes = Soak.Rounds(usually: 3);

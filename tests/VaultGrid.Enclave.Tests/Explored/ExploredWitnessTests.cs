@@ -3,6 +3,7 @@ namespace VaultGrid.Enclave.Tests;
 /// <summary>
 /// The witness rule in whatever order everything happens: a disk that is put back alone never serves, and everybody else always comes back.
 /// </summary>
+[Long]
 public sealed class ExploredWitnessTests
 {
     private static readonly int Walks = Soak.Rounds(usually: 6);

@@ -9,6 +9,7 @@ namespace VaultGrid.Enclave.Tests.Fuzz;
 /// and keeps what led somewhere new in tests/fuzz/corpus. VAULTGRID_FUZZ_SEED repeats a run.
 /// </summary>
 [ByChance]
+[Long]
 public sealed class FuzzTests(ITestOutputHelper output)
 {
     private const int InputsAtATime = 2000;

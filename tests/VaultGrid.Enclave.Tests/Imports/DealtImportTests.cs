@@ -3,6 +3,7 @@ using VaultGrid.Model.Certificates;
 namespace VaultGrid.Enclave.Tests;
 
 /// <summary>A dealt key of three clusters becomes a shared key.</summary>
+[Long]
 public sealed class DealtImportTests : IAsyncLifetime
 {
     private readonly ImportSite _site = new();

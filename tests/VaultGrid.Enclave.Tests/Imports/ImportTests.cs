@@ -1,6 +1,7 @@
 namespace VaultGrid.Enclave.Tests;
 
 /// <summary>Accounts and keys from outside become shared keys, whatever happens on the way.</summary>
+[Long]
 public sealed class ImportTests(ImportSite site) : IClassFixture<ImportSite>
 {
     [Theory, InlineData("1/1"), InlineData("3/1")]

@@ -3,6 +3,7 @@ using System.Diagnostics;
 namespace VaultGrid.Enclave.Tests;
 
 /// <summary>A key's policy changes for ever at a constant cost, and nodes that were away or are new still follow it.</summary>
+[Long]
 public sealed class PolicyHistoryTests : IAsyncLifetime
 {
     private readonly ThresholdGrid _grid = new(clusters: 1, nodesPerCluster: 3);

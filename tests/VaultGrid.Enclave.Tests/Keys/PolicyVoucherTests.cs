@@ -5,6 +5,7 @@ using VaultGrid.Protocols;
 namespace VaultGrid.Enclave.Tests;
 
 /// <summary>Handovers that a shared key's evidence has dropped are crossed on the proofs of f + 1 holders, and on nothing less.</summary>
+[Long]
 public sealed class PolicyVoucherTests(HolderSite site) : IClassFixture<HolderSite>
 {
     private static readonly string[] NextHolders = ["1/2", "1/3", "1/4", "1/5"];

@@ -5,6 +5,7 @@ using static VaultGrid.Enclave.Tests.BackupSteps;
 namespace VaultGrid.Enclave.Tests;
 
 /// <summary>A piece of a backup goes to a recovery key only if the cluster's quorum and the key's approved that very key.</summary>
+[Long]
 public sealed class RecoveryKeyTests
 {
     [Fact]

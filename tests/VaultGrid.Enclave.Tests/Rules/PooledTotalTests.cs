@@ -1,6 +1,7 @@
 namespace VaultGrid.Enclave.Tests;
 
 /// <summary>The total of a shared key at (3,1). The test is the silo, and at times a lying third holder with its device key.</summary>
+[Long]
 public sealed class PooledTotalTests : IAsyncLifetime
 {
     private const ulong Limit = 1000;

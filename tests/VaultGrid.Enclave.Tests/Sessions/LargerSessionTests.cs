@@ -1,6 +1,7 @@
 namespace VaultGrid.Enclave.Tests;
 
 /// <summary>Three of five clusters, every step through the enclaves' calls.</summary>
+[Long]
 public sealed class LargerSessionTests() : AccountSessions(clusters: 5, threshold: 3)
 {
     [Theory]

@@ -4,6 +4,7 @@ using VaultGrid.Protocols.ThresholdEcdsa;
 namespace VaultGrid.Enclave.Tests;
 
 /// <summary>Noise that is drawn ahead while nothing else is done.</summary>
+[Long]
 public sealed class NoiseFillingTests
 {
     private const int Capacity = 3;

@@ -3,6 +3,7 @@ using VaultGrid.Model.Certificates;
 namespace VaultGrid.Enclave.Tests;
 
 /// <summary>What a site can't do to the others with its enclave and its Cluster CA.</summary>
+[Long]
 public sealed class LyingSiteTests : IAsyncLifetime
 {
     private SiteGrid _sites = null!;

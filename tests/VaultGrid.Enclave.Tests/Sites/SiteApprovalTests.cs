@@ -1,6 +1,7 @@
 namespace VaultGrid.Enclave.Tests;
 
 /// <summary>A holder acts on its own site's approval, and on no other's.</summary>
+[Long]
 public sealed class SiteApprovalTests(SiteGrid sites) : IClassFixture<SiteGrid>
 {
     private static readonly string[] Moved = ["2/1", "3/1", "4/1", "5/1"];

@@ -1,6 +1,7 @@
 namespace VaultGrid.Enclave.Tests;
 
 /// <summary>A key across sites comes back from its backup, at those sites that approve.</summary>
+[Long]
 public sealed class SiteRestoreTests
 {
     private const KeyKind Kind = KeyKind.Ed25519;

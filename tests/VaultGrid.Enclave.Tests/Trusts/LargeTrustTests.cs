@@ -3,6 +3,7 @@ using VaultGrid.Model.Certificates;
 namespace VaultGrid.Enclave.Tests;
 
 /// <summary>Trusts as large as they may be, many chains, and uses while a chain grows.</summary>
+[Long]
 public sealed class LargeTrustTests : IAsyncLifetime
 {
     private readonly DomainGrid _grid = new();

@@ -4,6 +4,7 @@ namespace VaultGrid.Enclave.Tests;
 /// New keys are kept as steps beside the store: they count once they are whole, beside the file that they were written for, and stand
 /// nowhere once the store is written as a whole.
 /// </summary>
+[Long]
 public sealed class StoreStepsTests : IAsyncLifetime
 {
     private const string Node = "1/1";

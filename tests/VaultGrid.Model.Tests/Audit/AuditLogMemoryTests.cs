@@ -5,6 +5,7 @@ namespace VaultGrid.Model.Tests.Audit;
 /// <summary>Looks at the heap of the whole process, so nothing else may run meanwhile.</summary>
 [CollectionDefinition(nameof(AuditLogMemoryTests), DisableParallelization = true)]
 [Collection(nameof(AuditLogMemoryTests))]
+[Long]
 public sealed class AuditLogMemoryTests
 {
     /// <summary>A hundred thousand entries in the ordinary run, a million with <c>VAULTGRID_AUDIT_ENTRIES=1000000</c>.</summary>

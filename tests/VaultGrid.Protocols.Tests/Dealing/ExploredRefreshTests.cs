@@ -3,6 +3,7 @@ namespace VaultGrid.Protocols.Tests.Dealing;
 /// <summary>
 /// No order of events, loss or restart leaves a refresh where it can't reach its end: that would hold its members to it for ever.
 /// </summary>
+[Long]
 public sealed class ExploredRefreshTests
 {
     // Late shares (dealer and receiver), restarts, whether somebody may fall silent. The first takes seconds, all of them minutes: with

@@ -5,6 +5,7 @@ namespace VaultGrid.Protocols.Tests.Dealing;
 /// <summary>
 /// Every lie, by each of four dealers, to each receiver, in each kind of ceremony and group. No secret is left afterwards.
 /// </summary>
+[Long]
 public sealed class LieTableTests
 {
     private static readonly string[] Groups = ["secp256k1", "P-256", "ed25519"];

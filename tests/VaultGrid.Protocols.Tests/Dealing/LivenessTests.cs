@@ -4,6 +4,7 @@ namespace VaultGrid.Protocols.Tests.Dealing;
 
 /// <summary>n ≥ 3f + 1: whatever f members do, the honest ones finish, all with a share of the same version.</summary>
 [ByChance]
+[Long]
 public sealed class LivenessTests
 {
     private static readonly Lie[] Lies = Enum.GetValues<Lie>();

@@ -7,6 +7,7 @@ using static VaultGrid.Protocols.Tests.Dkls.Lies;
 namespace VaultGrid.Protocols.Tests.Dkls;
 
 /// <summary>What is no lie about one field (<see cref="LieTableTests"/>): split views, false parts, and the coordinator's tricks.</summary>
+[Long]
 public sealed class CheatingTests : IDisposable
 {
     private static readonly PrimeGroup Group = PrimeGroup.Secp256k1;

@@ -5,6 +5,7 @@ using VaultGrid.Protocols.Tests.Dealing;
 namespace VaultGrid.Protocols.Tests.Dkls;
 
 /// <summary>Every lie, by each of three signers, to each of its peers, on both curves.</summary>
+[Long]
 public sealed class LieTableTests
 {
     private static readonly int[] Signers = [2, 4, 5];

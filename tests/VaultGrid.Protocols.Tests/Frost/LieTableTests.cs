@@ -4,6 +4,7 @@ using VaultGrid.Protocols.Sessions;
 namespace VaultGrid.Protocols.Tests.Frost;
 
 /// <summary>Every lie, by each of three signers, to each of its peers, in every suite. No secret is left afterwards.</summary>
+[Long]
 public sealed class LieTableTests
 {
     private static readonly string[] Names = ["schnorr", "taproot", "ed25519"];

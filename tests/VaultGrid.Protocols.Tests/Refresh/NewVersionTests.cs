@@ -7,6 +7,7 @@ using VaultGrid.Protocols.Tests.Frost;
 namespace VaultGrid.Protocols.Tests.Refresh;
 
 /// <summary>Refresh and resharing, over the same network and against the same cheaters as key generation.</summary>
+[Long]
 public sealed class NewVersionTests
 {
     private static readonly Cheat[] Applicable =

@@ -6,6 +6,7 @@ namespace VaultGrid.Protocols.Tests.Refresh;
 /// A coordinator shows each honest receiver whatever it likes of what was said, and f liars sign whatever helps. Then the liars fall
 /// silent, and an honest coordinator brings everybody everybody's last answer.
 /// </summary>
+[Long]
 public sealed class SettlementTests
 {
     // What the silo's coordinator allows for, less the exchange that only halts.

@@ -7,6 +7,7 @@ using VaultGrid.Protocols.ThresholdEcdsa;
 namespace VaultGrid.Protocols.Tests.ThresholdEcdsa;
 
 /// <summary>One participant cheats in one message; everybody else, and the coordinator, is honest.</summary>
+[Long]
 public sealed class CheatingTests
 {
     private static readonly BigInteger Order = new(

@@ -4,6 +4,7 @@ using VaultGrid.Tunnels;
 
 namespace VaultGrid.Remote.Tests;
 
+[Long]
 public sealed class ExclusionTests
 {
     private static readonly Side[] Both = [Side.Outer, Side.Inner];

@@ -3,6 +3,7 @@ using VaultGrid.Tunnels;
 
 namespace VaultGrid.Remote.Tests;
 
+[Long]
 public sealed class MishapTests
 {
     /// <summary>One node and 15 mishaps for each; with SOAK=1 25 nodes and 80.</summary>

@@ -3,6 +3,7 @@ using VaultGrid.Tunnels;
 
 namespace VaultGrid.Remote.Tests;
 
+[Long]
 public sealed class PowerCutTests
 {
     /// <summary>

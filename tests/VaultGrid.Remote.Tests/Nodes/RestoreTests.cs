@@ -3,6 +3,7 @@ using VaultGrid.Tunnels;
 
 namespace VaultGrid.Remote.Tests;
 
+[Long]
 public sealed class RestoreTests
 {
     private static readonly UserCommand Pay = new UserCommand.Sign("k", Payment(0));

@@ -5,6 +5,7 @@ using static VaultGrid.Remote.Tests.KeyOwner;
 namespace VaultGrid.Remote.Tests;
 
 /// <summary>Copies, exports and returns of a key with which one device may pay 41 ETH a day: with the fees, 40 whole ones.</summary>
+[Long]
 public sealed class CopyTests : IDisposable
 {
     private static readonly SecretIdentity Recovery = Party(7);

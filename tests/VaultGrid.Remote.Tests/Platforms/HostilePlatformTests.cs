@@ -5,6 +5,7 @@ using VaultGrid.Tunnels;
 namespace VaultGrid.Remote.Tests;
 
 /// <summary>A platform of the test's own reads and changes all that passes it. The user notices, and goes on with an honest one.</summary>
+[Long]
 public sealed class HostilePlatformTests
 {
     [Theory]

@@ -6,6 +6,7 @@ using static VaultGrid.Model.Tests.Policies.Rules.Treasury;
 namespace VaultGrid.Model.Tests.Policies.Rules;
 
 /// <summary>What holds for whatever rules and whatever signatures.</summary>
+[Long]
 public sealed class RulePropertyTests
 {
     private const int Rounds = 1_000;
