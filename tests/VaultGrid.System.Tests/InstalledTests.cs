@@ -135,6 +135,7 @@ public sealed class InstalledTests(InstalledTests.Clone clone) : IClassFixture<I
 
         public async ValueTask InitializeAsync()
         {
+            Assert.SkipUnless(Path.Exists(Repository.PathOf(".build", "enclave")), "missing the native enclave: run 'make precompiled'");
             var cloned = await Command.RunAsync("git", ["clone", "--quiet", "--depth", "1", $"file://{Repository.Root}", _folder]);
             Assert.True(cloned.ExitCode == 0, cloned.Error);
             if (Soak.IsOn)

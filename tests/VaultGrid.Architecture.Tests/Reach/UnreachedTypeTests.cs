@@ -28,7 +28,6 @@ public sealed class UnreachedTypeTests
     public void Nothing_reaches_a_type_of_an_Obsolete_folder() =>
         AssertNone(Types.Where(type => type.IsReached && type.IsSetAside), "Stop using these, or move them out of Obsolete");
 
-    // Quick like its neighbours, so that the assemblies are read in one tier only.
     [Fact]
     public void No_specification_names_an_unreached_type()
     {

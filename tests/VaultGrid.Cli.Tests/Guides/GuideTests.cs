@@ -67,7 +67,7 @@ public sealed partial class GuideTests
     {
         Assert.SkipUnless(
             Environment.GetEnvironmentVariable("PATH")!.Split(':').Any(path => File.Exists($"{path}/helm")),
-            "helm is missing"
+            "helm is not installed (eng/setup test)"
         );
         await FollowAsync("kubernetes.md");
     }

@@ -25,9 +25,11 @@ internal sealed class Shell : IAsyncDisposable
         };
         CommandRun.ForgetSettings(start);
         var programs = Directory.CreateDirectory(Path.Combine(folder, "bin")).FullName;
-        foreach (var program in (string[])[LocalProgram.Cli, LocalProgram.Enclave, LocalProgram.Silo, LocalProgram.Relay])
+        foreach (
+            var program in (string[])[LocalProgram.Cli, LocalProgram.Enclave, LocalProgram.Node, LocalProgram.Silo, LocalProgram.Relay]
+        )
             File.CreateSymbolicLink(Path.Combine(programs, program), LocalProgram.Find(program));
-        start.Environment["PATH"] = $"{programs}:{start.Environment["PATH"]}:{Repository.PathOf("bin")}";
+        start.Environment["PATH"] = $"{programs}:{start.Environment["PATH"]}:{string.Join(':', SampleFolders())}";
         start.Environment["REPOSITORY"] = Repository.Root;
         start.Environment["STEPS"] = Source("Steps");
         start.Environment["TMPDIR"] = folder;
@@ -73,6 +75,14 @@ internal sealed class Shell : IAsyncDisposable
         _bash.Kill(entireProcessTree: true);
         _ = await Command.RunAsync("bash", ["-c", $"kill -KILL -- -{_bash.Id}"]);
         _bash.Dispose();
+    }
+
+    // The samples of the tests' own build: the launchers in bin/ may belong to another configuration.
+    private static IEnumerable<string> SampleFolders()
+    {
+        var own = new DirectoryInfo(AppContext.BaseDirectory);
+        var samples = new DirectoryInfo(Repository.PathOf("samples")).GetDirectories("VaultGrid.*");
+        return samples.Select(sample => Path.Combine(own.Parent!.Parent!.FullName, sample.Name, own.Name));
     }
 
     private async Task<bool> OrderAsync(string verb, string text, string argument = "")

@@ -73,8 +73,8 @@ public sealed class HardeningTests : IAsyncLifetime
     [Fact]
     public async Task It_starts_beside_a_diagnostics_port_that_another_users_process_of_its_number_left()
     {
-        if (!Environment.IsPrivilegedProcess || !File.Exists("/usr/bin/setpriv"))
-            Assert.Skip("needs root and setpriv to be another user");
+        Assert.SkipUnless(Environment.IsPrivilegedProcess, "needs root to be another user");
+        Assert.SkipUnless(File.Exists("/usr/bin/setpriv"), "setpriv is not installed (package util-linux)");
         var (folder, enclave) = await OfAnotherUserAsync();
         var temporary = Directory.CreateTempSubdirectory("vg-").FullName;
         File.SetUnixFileMode(temporary, (UnixFileMode)0b001_111_111_111);
@@ -105,8 +105,8 @@ public sealed class HardeningTests : IAsyncLifetime
     [Fact]
     public async Task Another_user_is_not_let_in()
     {
-        if (!Environment.IsPrivilegedProcess || !File.Exists("/usr/bin/python3"))
-            Assert.Skip("needs root and python3 to connect as another user");
+        Assert.SkipUnless(Environment.IsPrivilegedProcess, "needs root to connect as another user");
+        Assert.SkipUnless(File.Exists("/usr/bin/python3"), "python3 is not installed (package python3)");
 
         // Past the file's mode, the kernel's word on who connects decides.
         File.SetUnixFileMode(_enclave.Socket, (UnixFileMode)0b110_110_110);

@@ -15,7 +15,7 @@ public sealed class FirstStartTests
     [Fact]
     public async Task A_relay_with_its_own_role_lives_before_any_silo_and_is_ready_on_the_empty_grid()
     {
-        Assert.SkipWhen(PostgresServer.Programs is null, "PostgreSQL is not installed");
+        Assert.SkipWhen(PostgresServer.Programs is null, "PostgreSQL is not installed (eng/setup test)");
         await using var database = await PostgresServer.StartAsync();
         var owner = await database.CreateDatabaseAsync("grid");
         var health = FreePort.Take();

@@ -37,7 +37,7 @@ public sealed class UnitTests : IDisposable
     public async Task Systemd_understands_each_setting_and_calls_it_safe(string unit, string threshold)
     {
         if (!Tool.Has("systemd-analyze"))
-            Assert.Skip("systemd-analyze is not there");
+            Assert.Skip("systemd-analyze is not installed (package systemd)");
         var (_, _, error) = await Tool.RunAsync("systemd-analyze", ["verify", "--man=no", $"./{unit}"], _folder);
         var complaints = error
             .Split('\n')

@@ -47,7 +47,7 @@ public sealed class CeremonyChaosTests(ITestOutputHelper output)
     public async Task Whatever_is_killed_while_shares_are_made_anew_every_key_signs_and_every_holder_holds()
     {
         if (PostgresServer.Programs is null)
-            Assert.Skip("PostgreSQL is not installed");
+            Assert.Skip("PostgreSQL is not installed (eng/setup test)");
         Fault[] faults = ChaosSettings.Rounds is null ? Enum.GetValues<Fault>() : [.. Faults];
         var (rounds, seed) = (ChaosSettings.Rounds ?? faults.Length, ChaosSettings.Seed);
         output.WriteLine($"seed {seed}, {rounds} rounds");

@@ -16,7 +16,7 @@ public sealed class DatabaseTests
     public async Task Callers_are_told_to_come_back_and_the_silo_goes_on_when_the_database_does()
     {
         if (PostgresServer.Programs is null)
-            Assert.Skip("PostgreSQL is not installed");
+            Assert.Skip("PostgreSQL is not installed (eng/setup test)");
         await using var database = await PostgresServer.StartAsync(safe: true);
         var options = new LocalGridOptions { Nodes = 2, Database = await database.CreateDatabaseAsync("grid") };
         await using var grid = await LocalVaultGrid.BringUpAsync(options, KeyId.Parse("treasury"), TimeProvider.System, Token);

@@ -16,7 +16,7 @@ public sealed class PrerequisiteTests
     public async Task Any_other_failure_stays_a_failure()
     {
         var run = await RunAsync(typeof(NeedsJqInFixture), typeof(Fails));
-        Assert.Contains("Errors: 0, Failed: 1, Skipped: 1", run.Output, StringComparison.Ordinal);
+        Assert.Contains("Errors: 1, Failed: 1, Skipped: 1", run.Output, StringComparison.Ordinal);
         Assert.Equal(1, run.ExitCode);
     }
 
@@ -53,7 +53,12 @@ public sealed class PrerequisiteTests
         public async Task Test() => Assert.Equal(0, (await Command.RunAsync("/bin/sh", ["-c", "jq --version"])).ExitCode);
     }
 
-    public sealed class Fails
+    public sealed class FailingCleanup : IDisposable
+    {
+        public void Dispose() => Assert.Fail("a verdict on the whole run");
+    }
+
+    public sealed class Fails : IClassFixture<FailingCleanup>
     {
         [Fact(Explicit = true)]
         public async Task Test() => Assert.Equal(0, (await Command.RunAsync("/bin/sh", ["-c", "echo jq disagrees >&2; exit 1"])).ExitCode);

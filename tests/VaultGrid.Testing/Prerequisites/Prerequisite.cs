@@ -29,14 +29,13 @@ public sealed record Prerequisite(string Name, string Remedy, string Symptom, bo
         [
             .. Programs.Split(' ', '\n').Select(Program),
             new("PostgreSQL", Setup, "PostgreSQL.* not installed", PostgresServer.Programs is not null),
-            new("SoftHSM2", Setup, "(?i)softhsm", OperatingSystem.IsLinux() && SoftHsm.Module is not null),
+            new("SoftHSM2", Setup, @"libsofthsm2\.so", OperatingSystem.IsLinux() && SoftHsm.Module is not null),
             new("the PKCS#11 headers", Setup, @"pkcs11\.h", Directory.Exists("/usr/include/p11-kit-1")),
             InCheckout("eng/anvil/node_modules", Setup, "needs Foundry's anvil|@foundry-rs/anvil"),
-            InCheckout("tests/node_modules", Setup, "Cannot find (package|module)|tests/node_modules"),
-            InCheckout("src/sdk/typescript/node_modules", Setup, "tsc: not found|sdk/typescript"),
-            InCheckout("bin/vaultgrid", "make build", @"(bin/vaultgrid|sample-\w+|vaultgrid-node): (No such file|(command )?not found)"),
+            InCheckout("tests/node_modules", Setup, "Cannot find (package|module) '[^./]|/node_modules"),
+            InCheckout("src/sdk/typescript/node_modules", Setup, "tsc: not found"),
+            InCheckout("bin/vaultgrid", "make build", "bin/vaultgrid: No such file"),
             InCheckout("bin/libvaultgrid-pkcs11.so", "make build", @"libvaultgrid-pkcs11\.so"),
-            InCheckout(".build/enclave", "make precompiled", @"\.build/(enclave|\S*/release/)"),
         ];
 
     // The symptoms are those of .NET, a shell, env or timeout, and Node.js.

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Text.RegularExpressions;
 using Xunit.Sdk;
 using Xunit.v3;
 
@@ -19,7 +20,7 @@ internal sealed class PrerequisiteSink(IMessageSink runner) : IMessageSink
             case ITestFailed failed when SkipReasonOf(failed) is { } reason:
                 _skipped.Add(failed);
                 return runner.OnMessage(AsSkipped(failed, reason));
-            case IErrorMetadata when IsCleanupOfUnstartedFixture(message):
+            case IErrorMetadata cleanup and not ITestFailed when IsOfUnstartedFixtures(cleanup):
                 return true;
             case ITestAssemblyFinished summary:
                 return runner.OnMessage(Recounted(summary));
@@ -31,23 +32,16 @@ internal sealed class PrerequisiteSink(IMessageSink runner) : IMessageSink
     // A fixture's Assert.Skip arrives as the inner exception of a failure.
     private static string? SkipReasonOf(ITestFailed failed) =>
         Array.Find(failed.Messages, message => message.StartsWith(DynamicSkipToken.Value, StringComparison.Ordinal)) is { } skip
-        && IsOfFixture(failed)
+        && FixturesIn(failed).Any()
             ? skip[DynamicSkipToken.Value.Length..]
             : Prerequisite.MissingIn(string.Join('\n', failed.Messages))?.SkipReason;
 
-    private static bool IsOfFixture(ITestFailed failed) => failed.ExceptionTypes.Contains(typeof(TestPipelineException).FullName);
+    // A fixture that failed to start often fails to clean up too.
+    private bool IsOfUnstartedFixtures(IErrorMetadata cleanup) =>
+        FixturesIn(cleanup).Any() && !FixturesIn(cleanup).Except(_skipped.SelectMany(FixturesIn)).Any();
 
-    private bool IsCleanupOfUnstartedFixture(IMessageSinkMessage message) =>
-        _skipped
-            .Where(IsOfFixture)
-            .Any(test =>
-                message switch
-                {
-                    ITestClassCleanupFailure cleanup => cleanup.TestClassUniqueID == test.TestClassUniqueID,
-                    ITestCollectionCleanupFailure cleanup => cleanup.TestCollectionUniqueID == test.TestCollectionUniqueID,
-                    _ => message is ITestAssemblyCleanupFailure,
-                }
-            );
+    private static IEnumerable<string> FixturesIn(IErrorMetadata error) =>
+        error.Messages.SelectMany(message => Regex.Matches(message, "fixture type '[^']+' threw")).Select(match => match.Value);
 
     private static TestSkipped AsSkipped(ITestFailed failed, string reason) =>
         new()
