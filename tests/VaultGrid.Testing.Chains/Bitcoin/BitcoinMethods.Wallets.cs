@@ -27,7 +27,7 @@ internal sealed partial class BitcoinMethods
             ("listunspent", _) => Unspent(Wallet()).ToJsonArray(one => Describe(one.Coin, ("confirmations", one.Confirmations))),
             ("listsinceblock", [var block, ..]) => Spends(Wallet(), block.Text()),
             ("gettransaction", [var id]) => WalletEntry(Wallet(), IdOf(id)),
-            _ => throw RpcException.NoSuchMethod(method),
+            _ => CallRegtest(method, parameters),
         };
 
         WatchOnlyWallet Wallet() => _wallets.GetValueOrDefault(path.Split('/')[^1]) ?? throw BitcoinErrors.NoSuchWallet();

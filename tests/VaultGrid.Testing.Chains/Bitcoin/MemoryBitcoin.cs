@@ -121,13 +121,19 @@ public sealed class MemoryBitcoin : MemoryChain
             pool.Hear(entry, Ledger);
     }
 
-    private protected override void AddBlock(bool isEmpty)
+    /// <summary>Adds a block of just these transactions.</summary>
+    internal void Connect(List<BitcoinEntry> entries)
     {
-        var entries = isEmpty ? [] : Pool.ToMine(IsCongested ? MarketRate : BitcoinPool.RelayRate);
         Append(entries);
         foreach (var pool in Pools)
             pool.Connect(Blocks[^1]);
     }
+
+    /// <summary>Removes a block and all after it.</summary>
+    internal void Disconnect(BitcoinBlock block) => RemoveBlocks(Blocks.Count - block.Height);
+
+    private protected override void AddBlock(bool isEmpty) =>
+        Connect(isEmpty ? [] : Pool.ToMine(IsCongested ? MarketRate : BitcoinPool.RelayRate));
 
     private protected override void RemoveBlocks(int count)
     {

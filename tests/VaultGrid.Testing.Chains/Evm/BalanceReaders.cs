@@ -18,7 +18,7 @@ internal static class BalanceReaders
 
         // The array's offset and length stand before its items.
         if (Holdings.ArgumentsIn(creation) is not [var asset, _, _, .. var holders])
-            throw EvmErrors.Refused("the chain in memory has no stand-in for this creation code");
+            throw EvmErrors.NoStandIn();
         var isToken = AddressOf(asset) == EvmToken.Address;
         if (!isToken && !AddressOf(asset).IsZero)
             throw EvmErrors.Reverted();

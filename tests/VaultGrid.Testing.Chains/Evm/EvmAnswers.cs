@@ -61,7 +61,7 @@ internal static class EvmAnswers
         var message = receipt.Transaction.Message;
         var top = Frame(new(message.From, message.To, message.Value));
         if (receipt.Succeeded)
-            top["calls"] = receipt.Moves.Where(move => move.From == EvmMachine.Forwarder).ToJsonArray(Frame);
+            top["calls"] = receipt.Moves.Skip(1).ToJsonArray(Frame);
         else
             top["error"] = "execution reverted";
         return top;

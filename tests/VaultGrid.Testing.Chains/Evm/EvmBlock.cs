@@ -52,7 +52,7 @@ internal sealed class EvmBlock
 
     public IReadOnlyList<EvmReceipt> Receipts { get; }
 
-    public EvmState State { get; }
+    public EvmState State { get; set; }
 
     /// <summary>Kept, because a judge reads them after every step.</summary>
     public IReadOnlyList<Transfer> Transfers =>

@@ -8,5 +8,7 @@ internal static class EvmErrors
 
     public static RpcException InsufficientFunds() => Refused("insufficient funds for gas * price + value");
 
+    public static RpcException NoStandIn() => Refused("the chain in memory has no stand-in for this code");
+
     public static RpcException Reverted() => new(3, "execution reverted");
 }

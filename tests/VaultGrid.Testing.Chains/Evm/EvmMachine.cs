@@ -2,16 +2,27 @@ using static VaultGrid.Testing.Chains.EvmWords;
 
 namespace VaultGrid.Testing.Chains;
 
-/// <summary>Runs calls without byte code. It knows the token, a contract that passes coin on, and payees that refuse every call.</summary>
+/// <summary>Runs calls without byte code. It knows the token, contracts that keep coin or pass it on, and payees that revert.</summary>
 internal sealed class EvmMachine
 {
     public static readonly EthereumAddress Forwarder = AddressOf("0x00000000000000000000000000000000000f0a2d");
 
     private const ulong ContractGas = 30_000;
 
+    private const string StopCode = "0x00";
+
+    // CALL the address in the call data with the call's value.
+    private const string ForwardCode = "0x6000600060006000346000355af1";
+
+    private readonly Dictionary<EthereumAddress, string> _codes = new() { [Forwarder] = ForwardCode };
+
     public HashSet<EthereumAddress> Refusing { get; } = [];
 
-    public bool HasCode(EthereumAddress address) => address == EvmToken.Address || address == Forwarder || Refusing.Contains(address);
+    public bool HasCode(EthereumAddress address) =>
+        address == EvmToken.Address || _codes.ContainsKey(address) || Refusing.Contains(address);
+
+    public void SetCode(EthereumAddress address, string code) =>
+        _codes[address] = code is StopCode or ForwardCode ? code : throw EvmErrors.NoStandIn();
 
     public ulong GasOf(EvmMessage message) => message.IntrinsicGas + (HasCode(message.To) ? ContractGas : 0);
 
@@ -24,10 +35,10 @@ internal sealed class EvmMachine
             return EvmToken.Run(message, state);
 
         var paid = new EvmMove(message.From, message.To, message.Value);
-        if (message.To != Forwarder)
+        if (_codes.GetValueOrDefault(message.To) != ForwardCode)
             return new([], paid);
         return message.Data.Length == WordSize && AddressOf(message.Data) is var payee && !HasCode(payee)
-            ? new([], paid, new EvmMove(Forwarder, payee, message.Value))
+            ? new([], paid, new EvmMove(message.To, payee, message.Value))
             : null;
     }
 

@@ -3,7 +3,7 @@ using static VaultGrid.Testing.Chains.EvmWords;
 namespace VaultGrid.Testing.Chains;
 
 /// <summary>The methods of an EVM node that the wallet calls. It keeps all states and traces, and gives no proofs.</summary>
-internal sealed class EvmMethods(MemoryEvm chain, MemoryNode node) : IRpcMethods
+internal sealed partial class EvmMethods(MemoryEvm chain, MemoryNode node) : IRpcMethods
 {
     private EvmBlock Head => chain.Blocks[Math.Max((int)chain.Height - node.Lag, 0)];
 
@@ -32,7 +32,7 @@ internal sealed class EvmMethods(MemoryEvm chain, MemoryNode node) : IRpcMethods
             ("eth_sendRawTransaction", [var encoded]) => Send(EvmTransaction.Of(Hex.Decode(encoded.Text()), chain.ChainId)),
             ("eth_getTransactionByHash", [var hash]) => Transaction(Hash256.Parse(hash.Text())),
             ("eth_getTransactionReceipt", [var hash]) => Receipt(Hash256.Parse(hash.Text())),
-            _ => throw RpcException.NoSuchMethod(method),
+            _ => CallAnvil(method, parameters),
         };
 
     private static EvmMessage MessageOf(JsonNode call) =>

@@ -10,6 +10,9 @@ internal sealed record EvmMessage(EthereumAddress From, EthereumAddress To, BigI
 /// <summary>A signed transaction, whose sender is recovered from its signature.</summary>
 internal sealed record EvmTransaction(Hash256 Hash, EvmMessage Message, ulong Nonce, ulong GasLimit, BigInteger MaxFee, BigInteger MaxTip)
 {
+    /// <summary>Null where a test has impersonated the sender.</summary>
+    public byte[]? Encoded { get; private init; }
+
     public EthereumAddress From => Message.From;
 
     public BigInteger MostCost => Message.Value + (MaxFee * GasLimit);
@@ -37,7 +40,10 @@ internal sealed record EvmTransaction(Hash256 Hash, EvmMessage Message, ulong No
             throw EvmErrors.Refused("intrinsic gas too low");
         if (fields.GasLimit > EvmBlock.GasLimit)
             throw EvmErrors.Refused("exceeds block gas limit");
-        return new(signed.Hash, message, fields.Nonce, fields.GasLimit, fields.GasPriceLimit.ToBigInteger(), tip.ToBigInteger());
+        return new(signed.Hash, message, fields.Nonce, fields.GasLimit, fields.GasPriceLimit.ToBigInteger(), tip.ToBigInteger())
+        {
+            Encoded = encoded,
+        };
     }
 }
 

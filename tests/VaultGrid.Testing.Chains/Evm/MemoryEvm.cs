@@ -61,6 +61,9 @@ public sealed class MemoryEvm : MemoryChain
 
     internal EvmMachine Machine { get; } = new();
 
+    /// <summary>While true, a transaction gets its block as soon as it can be mined.</summary>
+    internal bool Automines { get; private set; }
+
     /// <summary>That of the next block.</summary>
     internal BigInteger BaseFee => (BigInteger)UsualBaseFee * FeeFactor;
 
@@ -103,7 +106,40 @@ public sealed class MemoryEvm : MemoryChain
 
     internal (EvmBlock Block, EvmReceipt Receipt)? FindMined(Hash256 hash) => _mined.TryGetValue(hash, out var mined) ? mined : null;
 
-    internal void Admit(EvmTransaction transaction) => Pool = Pool.Admit(transaction, State);
+    internal void Admit(EvmTransaction transaction)
+    {
+        Pool = Pool.Admit(transaction, State);
+        Automine();
+    }
+
+    internal void SetAutomine(bool isOn)
+    {
+        Automines = isOn;
+        Automine();
+    }
+
+    /// <summary>Changes the state of the newest block, as anvil does.</summary>
+    internal void SetBalance(EthereumAddress holder, BigInteger wei) => Blocks[^1].State = State.Add(holder, wei - State.BalanceOf(holder));
+
+    /// <summary>Replaces the newest blocks. Their transactions don't return to the pool.</summary>
+    internal void ForgetBlocks(int count, int emptyBlocks)
+    {
+        var waiting = Pool;
+        RemoveBlocks(count);
+        Pool = waiting;
+        for (var i = 0; i < emptyBlocks; i++)
+            AddBlock(isEmpty: true);
+    }
+
+    /// <summary>Sends from any address without its key, or from the first payer where the message names no sender.</summary>
+    internal string SendAs(EvmMessage message)
+    {
+        if (message.From.IsZero)
+            return Send(payer: 0, message.To, message.Value, message.Data);
+        var hash = Hash256.Sha256(Word(_payments++));
+        Admit(new(hash, message, Pool.NextNonce(message.From, State), PayersGas, BaseFee + UsualTip, UsualTip));
+        return hash.ToString();
+    }
 
     private protected override void AddBlock(bool isEmpty)
     {
@@ -128,6 +164,12 @@ public sealed class MemoryEvm : MemoryChain
         Blocks = Blocks.GetRange(0, Blocks.Count - count);
         foreach (var transaction in Pool.Transactions)
             _mined.Remove(transaction.Hash);
+    }
+
+    private void Automine()
+    {
+        if (Automines && Pool.NextToMine(State, BaseFee) is not null)
+            AddBlock(isEmpty: false);
     }
 
     private void Append(List<EvmReceipt> receipts, EvmState state)
