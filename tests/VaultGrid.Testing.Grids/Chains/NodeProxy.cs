@@ -8,7 +8,7 @@ using Microsoft.AspNetCore.Http;
 namespace VaultGrid.Testing;
 
 /// <summary>
-/// Stands before a real node on the loopback, and lies or fails as it is told. Several of them make several nodes of one.
+/// Stands before a node, on the loopback or without a socket, and lies or fails as it is told. Several of them make several nodes of one.
 /// </summary>
 public sealed class NodeProxy : IAsyncDisposable
 {
@@ -18,7 +18,7 @@ public sealed class NodeProxy : IAsyncDisposable
     private readonly ConcurrentDictionary<string, Func<ProxiedCall, Task>> _rules = new();
     private readonly ConcurrentDictionary<string, int> _counts = new();
     private readonly HttpClient _node;
-    private readonly WebApplication _server;
+    private readonly WebApplication? _server;
 
     private NodeProxy(Uri node)
     {
@@ -29,7 +29,10 @@ public sealed class NodeProxy : IAsyncDisposable
         _server.Run(ServeAsync);
     }
 
-    public Uri Url => new(_server.Urls.Single());
+    private NodeProxy(Uri node, HttpMessageHandler handler) =>
+        _node = new HttpClient(handler, disposeHandler: false) { BaseAddress = node, Timeout = Timeout.InfiniteTimeSpan };
+
+    public Uri Url => _server is null ? _node.BaseAddress! : new(_server.Urls.Single());
 
     /// <summary>While true, every connection is cut.</summary>
     public bool IsDown { get; set; }
@@ -37,8 +40,27 @@ public sealed class NodeProxy : IAsyncDisposable
     public static async Task<NodeProxy> StartAsync(Uri node)
     {
         var proxy = new NodeProxy(node);
-        await proxy._server.StartAsync();
+        await proxy._server!.StartAsync();
         return proxy;
+    }
+
+    /// <summary>A proxy that gets its calls through <see cref="AnswerAsync"/>, and reaches its node through a handler.</summary>
+    public static NodeProxy WithoutSocket(Uri node, HttpMessageHandler handler) => new(node, handler);
+
+    /// <summary>Answers as the server would: with 500 where a rule throws, and with a cut connection where nothing is written.</summary>
+    public async Task<HttpResponseMessage> AnswerAsync(HttpRequestMessage request, CancellationToken cancellationToken)
+    {
+        using var answer = new MemoryStream();
+        var http = new DefaultHttpContext
+        {
+            Request = { Path = request.RequestUri!.AbsolutePath, Body = await request.Content!.ReadAsStreamAsync(cancellationToken) },
+            Response = { Body = answer },
+        };
+        var served = await Task.WhenAny(ServeAsync(http)).WaitAsync(cancellationToken);
+        var status = served.IsCompletedSuccessfully ? (HttpStatusCode)http.Response.StatusCode : HttpStatusCode.InternalServerError;
+        return status == HttpStatusCode.OK && answer.Length == 0
+            ? throw new HttpRequestException(HttpRequestError.ResponseEnded, "The connection was cut.")
+            : new(status) { Content = new ByteArrayContent(answer.ToArray()) };
     }
 
     /// <summary>How often a method was called since the last <see cref="Reset"/>.</summary>
@@ -70,7 +92,8 @@ public sealed class NodeProxy : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        await _server.DisposeAsync();
+        if (_server is not null)
+            await _server.DisposeAsync();
         _node.Dispose();
     }
 

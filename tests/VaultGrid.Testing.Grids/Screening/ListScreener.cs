@@ -4,14 +4,17 @@ using VaultGrid.LocalGrid;
 namespace VaultGrid.Testing;
 
 /// <summary>The SDK's screener with a list in memory, and a connection of its own.</summary>
-public sealed class ListScreener(LocalVaultGrid grid, TlsIdentity identity) : IAsyncDisposable
+public sealed class ListScreener(VaultGridClient client, TlsIdentity identity) : IAsyncDisposable
 {
     public const string Name = "screen";
 
     private readonly ConcurrentDictionary<string, ScreeningAnswer> _answers = new(StringComparer.OrdinalIgnoreCase);
     private (CancellationTokenSource Stop, Task Ended)? _running;
 
-    public VaultGridClient Client { get; } = grid.Connect(identity, retries: 2);
+    public ListScreener(LocalVaultGrid grid, TlsIdentity identity)
+        : this(grid.Connect(identity, retries: 2), identity) { }
+
+    public VaultGridClient Client => client;
 
     /// <summary>All that it was asked, in order.</summary>
     public ConcurrentQueue<ScreeningItem> Asked { get; } = [];
@@ -37,7 +40,7 @@ public sealed class ListScreener(LocalVaultGrid grid, TlsIdentity identity) : IA
 
     public void Start(ClusterId cluster, Hash256 key)
     {
-        var (screener, stop) = (new Screener(Client, identity, cluster, key), new CancellationTokenSource());
+        var (screener, stop) = (new Screener(Client, identity, cluster, key) { Time = TestClock.Current }, new CancellationTokenSource());
         _running = (stop, screener.RunAsync(JudgeAsync, _ => { }, stop.Token));
     }
 
