@@ -6,26 +6,23 @@ using VaultGrid.Silo.Gateways;
 namespace VaultGrid.Simulation;
 
 /// <summary>The other sites as one site's silo calls them.</summary>
-internal sealed class JoinedSites(Site own, IReadOnlyList<Site> others, TimeProvider clock) : IRemoteGrids
+internal sealed class JoinedSites(SimulatedRelay own, IReadOnlyList<SimulatedRelay> others, TimeProvider clock) : IRemoteGrids
 {
-    public static void Join(Site own, IReadOnlyList<Site> others)
+    public static void Attach(IServiceCollection services, SimulatedRelay own, IEnumerable<SimulatedRelay> all)
     {
-        var options = new RelayOptions();
+        var (options, others) = (new RelayOptions(), all.Except([own]).ToList());
         foreach (var other in others)
             options.Remotes.Add(RemoteOf(other));
-        own.Configure += services =>
-        {
-            services.AddSingleton(options);
-            services.AddSingleton<IRemoteGrids>(provider => new JoinedSites(own, others, provider.GetRequiredService<TimeProvider>()));
-            SiteComposition.Add(services, hasRemotes: true);
-        };
+        services.AddSingleton(options);
+        services.AddSingleton<IRemoteGrids>(provider => new JoinedSites(own, others, provider.GetRequiredService<TimeProvider>()));
+        SiteComposition.Add(services, hasRemotes: true);
     }
 
-    public IVaultGrid? Of(ClusterId cluster) => others.FirstOrDefault(site => site.Cluster == cluster)?.GridFor(RelayOf(own), clock);
+    public IVaultGrid? Of(ClusterId cluster) => others.FirstOrDefault(site => site.Cluster == cluster)?.Connect(RelayOf(own), clock);
 
-    private static CertificateIdentity RelayOf(Site site) => CertificateIdentity.Relay(site.Name).Value;
+    private static CertificateIdentity RelayOf(SimulatedRelay site) => CertificateIdentity.Relay(site.Name).Value;
 
-    private static RelayRemote RemoteOf(Site site) =>
+    private static RelayRemote RemoteOf(SimulatedRelay site) =>
         new()
         {
             Name = site.Name,

@@ -1,19 +1,19 @@
 using Microsoft.Extensions.DependencyInjection;
-using VaultGrid.Client.Grains;
-using VaultGrid.Client.Operations;
 using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Simulation;
 
-/// <summary>One cluster with its silo and database. Callers come through the relay's check of rights, without its HTTP and TLS.</summary>
+/// <summary>One cluster with its silo, database and relay.</summary>
 internal sealed class Site(World world, ClusterId cluster, IReadOnlyList<SimulatedEnclave> enclaves)
 {
-    private (SimulatedSilo Silo, RightsGate Gate)? _serving;
+    private SimulatedSilo? _silo;
     private Task _changing = Task.CompletedTask;
 
     public ClusterId Cluster => cluster;
 
-    public string Name => $"site-{cluster}";
+    public string Name => Relay.Name;
+
+    public SimulatedRelay Relay { get; } = new(world, $"site-{cluster}", cluster);
 
     public IReadOnlyList<SimulatedEnclave> Enclaves => enclaves;
 
@@ -27,7 +27,7 @@ internal sealed class Site(World world, ClusterId cluster, IReadOnlyList<Simulat
     public IVaultGrid Grid => field ??= GridFor(CertificateIdentity.Client("operator").Value, world.Clock);
 
     /// <summary>A client that outlives the silos.</summary>
-    public IVaultGrid GridFor(CertificateIdentity caller, TimeProvider clock) => new VaultGridClient(new Door(world, this, caller, clock));
+    public IVaultGrid GridFor(CertificateIdentity caller, TimeProvider clock) => Relay.Connect(caller, clock);
 
     /// <summary>Kills the silo, does something while none runs, and starts another.</summary>
     public Task RestartAsync(Action? meanwhile = null, double seconds = 0) =>
@@ -68,8 +68,8 @@ internal sealed class Site(World world, ClusterId cluster, IReadOnlyList<Simulat
 
     private Task KillSiloAsync()
     {
-        var silo = _serving?.Silo;
-        _serving = null;
+        var silo = _silo;
+        _silo = null;
         return silo?.KillAsync() ?? Task.CompletedTask;
     }
 
@@ -93,34 +93,7 @@ internal sealed class Site(World world, ClusterId cluster, IReadOnlyList<Simulat
         Database.Outage = null;
         var silo = new SimulatedSilo(world, Database, node => enclaves.FirstOrDefault(enclave => enclave.Node == node));
         await silo.Build(settings, Configure).StartAsync();
-        _serving = (silo, new RightsGate(silo.Host.Services.GetRequiredService<IGrainFactory>(), silo.Clock));
-    }
-
-    private sealed class Door(World world, Site site, CertificateIdentity caller, TimeProvider clock) : IOperationTransport
-    {
-        private static readonly Refusal Unreachable = new(RefusalCode.GridUnavailable, "the relay can't be reached");
-
-        public async Task<Outcome<TAnswer>> SendAsync<TArguments, TAnswer>(
-            Operation<TArguments, TAnswer> operation,
-            TArguments arguments,
-            CancellationToken cancellationToken
-        )
-            where TArguments : notnull
-            where TAnswer : notnull
-        {
-            var way = $"{caller.Name} → {site.Name} {operation.Id}";
-            await world.Network.TravelAsync(way, clock, cancellationToken).ConfigureAwait(false);
-            if (site._serving is not var (silo, gate))
-                return Unreachable;
-
-            RequestContext.Clear();
-            var guard = ((VaultGridClient)gate.For(caller, relay: null, hops: 0, caller.Uri)).Transport;
-            var asked = guard.SendAsync(operation, arguments, CancellationToken.None);
-            await Task.WhenAny(asked, silo.Clock.Death).WaitAsync(cancellationToken);
-            var answer = silo.Clock.IsDead || world.Network.Loses(way) ? Unreachable : await asked;
-            world.Trace.Call($"{way}: {answer.Refusal?.ToString() ?? "ok"}");
-            await world.Network.TravelAsync(way, clock, cancellationToken);
-            return answer;
-        }
+        _silo = silo;
+        Relay.Serve(silo);
     }
 }

@@ -10,7 +10,7 @@ internal sealed class Estate
         Enclaves = [.. Sites.SelectMany(site => site.Enclaves)];
         Lost = [.. Enclaves];
         foreach (var site in Sites.Where(_ => sites > 1))
-            JoinedSites.Join(site, [.. Sites.Except([site])]);
+            site.Configure += services => JoinedSites.Attach(services, site.Relay, Sites.Select(each => each.Relay));
     }
 
     public World World { get; }
