@@ -5,13 +5,16 @@ namespace VaultGrid.Grains.Tests.Approvals;
 
 /// <summary>Approvals whose certificates stop counting while their request is open.</summary>
 [Collection(typeof(FeedTurns))]
-public sealed class LapsedApprovalTests(FeedSite feed)
+[OnLoop]
+public sealed class LapsedApprovalTests(FeedSite feed) : IAsyncDisposable
 {
     private static CancellationToken Cancellation => VaultSite.Cancellation;
 
     private VaultSite Site => feed.Site;
 
     private IReadOnlyList<ForgedCertificate> Admins => Site.Admins.Admins;
+
+    public ValueTask DisposeAsync() => feed.RenewIfFailedAsync();
 
     [Fact]
     public async Task Revoked_approval_is_shown_nowhere_and_its_administrator_approves_again()

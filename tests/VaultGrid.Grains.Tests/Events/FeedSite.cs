@@ -1,17 +1,22 @@
+using VaultGrid.Simulation;
+
 namespace VaultGrid.Grains.Tests.Events;
 
-/// <summary>One silo on PostgreSQL with the keys 'treasury' and 'other'. Its tests take turns, since they change the rights.</summary>
+/// <summary>
+/// One silo with the keys 'treasury' and 'other'. Off the loop it has PostgreSQL and a receiver of webhooks. Its tests take turns, since
+/// they change the rights.
+/// </summary>
 [CollectionDefinition]
 public sealed class FeedTurns : ICollectionFixture<FeedSite>;
 
 /// <inheritdoc cref="FeedTurns"/>
 public sealed class FeedSite : IAsyncLifetime
 {
-    private readonly DirectoryInfo _keys = Directory.CreateTempSubdirectory("vg-feed-");
+    private DirectoryInfo? _keys;
 
     internal VaultSite Site { get; private set; } = null!;
 
-    internal Receiver Receiver { get; } = new();
+    internal Receiver Receiver { get; private set; } = null!;
 
     private KeyPolicy OtherPolicy => Site.Admins.KeyPolicy("other");
 
@@ -19,17 +24,7 @@ public sealed class FeedSite : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        await Receiver.StartAsync();
-        Site = await VaultSite.StartWithKeyAsync(
-            1,
-            VaultSite.OnPostgres,
-            ("VaultGrid:Webhooks:PrivateNetworks:0", "127.0.0.1/32"),
-            ("VaultGrid:Webhooks:Authorities", Receiver.CertificateFile),
-            ("VaultGrid:Webhooks:KeyFile", Path.Combine(_keys.FullName, "webhook.key")),
-            ("VaultGrid:Webhooks:ConsoleUrl", "https://vault.example/console/"),
-            ("VaultGrid:Webhooks:RetryDelays:0", "00:00:00.05"),
-            ("VaultGrid:Webhooks:RetryDelays:1", "00:00:00.05")
-        );
+        Site = await (Loop.IsOn ? VaultSite.StartWithKeyAsync(1) : StartWithReceiverAsync());
         OtherKey = (await Site.DoAsync(Site.Admins.CreateKey(OtherPolicy), OtherPolicy.ToUtf8())).Key!.Value;
     }
 
@@ -51,7 +46,27 @@ public sealed class FeedSite : IAsyncLifetime
     public async ValueTask DisposeAsync()
     {
         await Site.DisposeAsync();
-        await Receiver.DisposeAsync();
-        _keys.Delete(recursive: true);
+        if (Receiver is not null)
+            await Receiver.DisposeAsync();
+        _keys?.Delete(recursive: true);
+    }
+
+    private async Task<VaultSite> StartWithReceiverAsync()
+    {
+        (Receiver, _keys) = (new Receiver(), Directory.CreateTempSubdirectory("vg-feed-"));
+        await Receiver.StartAsync();
+        return await VaultSite.StartWithKeyAsync(
+            1,
+            [
+                .. SiteDefaults.Patient,
+                VaultSite.OnPostgres,
+                ("VaultGrid:Webhooks:PrivateNetworks:0", "127.0.0.1/32"),
+                ("VaultGrid:Webhooks:Authorities", Receiver.CertificateFile),
+                ("VaultGrid:Webhooks:KeyFile", Path.Combine(_keys.FullName, "webhook.key")),
+                ("VaultGrid:Webhooks:ConsoleUrl", "https://vault.example/console/"),
+                ("VaultGrid:Webhooks:RetryDelays:0", "00:00:00.05"),
+                ("VaultGrid:Webhooks:RetryDelays:1", "00:00:00.05"),
+            ]
+        );
     }
 }

@@ -6,13 +6,15 @@ namespace VaultGrid.Grains.Tests.Events;
 
 /// <summary>The events of requests, and who gets which events.</summary>
 [Collection(typeof(FeedTurns))]
-public sealed class FeedTests(FeedSite feed)
+public sealed class FeedTests(FeedSite feed) : IAsyncDisposable
 {
     private static CancellationToken Cancellation => VaultSite.Cancellation;
 
     private VaultSite Site => feed.Site;
 
-    [Fact]
+    public ValueTask DisposeAsync() => feed.RenewIfFailedAsync();
+
+    [Fact, OnLoop]
     public async Task Request_tells_of_each_approval_and_of_the_last_that_it_needs()
     {
         var query = await feed.FromNowAsync();
@@ -53,7 +55,7 @@ public sealed class FeedTests(FeedSite feed)
         );
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task Request_that_is_refused_for_good_fails()
     {
         var query = await feed.FromNowAsync();
@@ -62,13 +64,13 @@ public sealed class FeedTests(FeedSite feed)
         Assert.Equal((RequestFailed, "refused"), (last.Type, last.Data.Request!.State));
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task Request_that_nobody_carries_out_expires()
     {
         var request = (await FileAsync(Site.SignRequest())).Request.Id;
         var history = Site.Service<IRequestHistory>();
         var record = await history.FindAsync(request, Cancellation);
-        await history.SaveAsync(record with { Report = record.Report! with { Expires = DateTimeOffset.UtcNow.AddMinutes(-1) } });
+        await history.SaveAsync(record with { Report = record.Report! with { Expires = TestClock.Now.AddMinutes(-1) } });
 
         var query = await feed.FromNowAsync();
         for (var settled = 0; settled < 2; settled++)
@@ -76,7 +78,7 @@ public sealed class FeedTests(FeedSite feed)
         Assert.Equal(RequestExpired, Assert.Single(await ListAsync(Site.Grid, query)).Type);
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task Caller_gets_only_the_events_of_its_key_in_full_pages()
     {
         var query = await feed.FromNowAsync() with { Limit = 1 };
@@ -85,8 +87,8 @@ public sealed class FeedTests(FeedSite feed)
         for (var n = 0; n < 3; n++)
         {
             await feed.SignOtherAsync();
-            await Site.Service<IEventStore>().AppendAsync(NewEvent.AlarmRaised("theirs", 1, DateTimeOffset.UtcNow, new("test", "a test")));
-            await Site.Service<IEventStore>().AppendAsync(NewEvent.AlarmRaised(null, 1, DateTimeOffset.UtcNow, new("test", "a test")));
+            await Site.Service<IEventStore>().AppendAsync(NewEvent.AlarmRaised("theirs", 1, TestClock.Now, new("test", "a test")));
+            await Site.Service<IEventStore>().AppendAsync(NewEvent.AlarmRaised(null, 1, TestClock.Now, new("test", "a test")));
             own.Add((await Site.DoAsync(Site.SignRequest(n))).RequestId);
         }
 
@@ -111,7 +113,7 @@ public sealed class FeedTests(FeedSite feed)
         Assert.Equal(RefusalCode.CallerRefused, (await Site.As("client/stranger").Events.ListAsync(query, Cancellation)).Code());
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task Right_that_is_taken_away_during_a_wait_counts_at_once()
     {
         var leaving = await feed.GrantTreasuryAsync("leaving");
@@ -139,7 +141,7 @@ public sealed class FeedTests(FeedSite feed)
         }
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task Follower_ends_at_a_cursor_of_another_grid()
     {
         var events = Site.Grid.Events.FollowAsync(new EventQuery { After = "1-0000000000000" }, Cancellation);
@@ -147,7 +149,7 @@ public sealed class FeedTests(FeedSite feed)
         Assert.Equal(RefusalCode.CursorUnknown, ended.Refusal.Code);
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task Misspelt_type_is_refused() =>
         Assert.Equal(
             RefusalCode.InputMalformed,

@@ -4,13 +4,16 @@ namespace VaultGrid.Grains.Tests.Events;
 
 /// <summary>Requests that the grid executes once they have their approvals.</summary>
 [Collection(typeof(FeedTurns))]
-public sealed class GridExecutionTests(FeedSite feed)
+[OnLoop]
+public sealed class GridExecutionTests(FeedSite feed) : IAsyncDisposable
 {
     private static CancellationToken Cancellation => VaultSite.Cancellation;
 
     private VaultSite Site => feed.Site;
 
     private IVaultGrid Ops => Site.As("client/ops");
+
+    public ValueTask DisposeAsync() => feed.RenewIfFailedAsync();
 
     [Fact]
     public async Task Request_is_executed_with_its_last_approval_only_where_its_filer_asked()

@@ -5,9 +5,12 @@ namespace VaultGrid.Grains.Tests.Events;
 
 /// <summary>Requests under a permit that names its payees by a path.</summary>
 [Collection(typeof(FeedTurns))]
-public sealed class OwnPayeeFeedTests(FeedSite feed)
+[OnLoop]
+public sealed class OwnPayeeFeedTests(FeedSite feed) : IAsyncDisposable
 {
     private const string Paths = "m/44'/60'/0'/0/*";
+
+    public ValueTask DisposeAsync() => feed.RenewIfFailedAsync();
 
     [Fact]
     public async Task Request_that_names_its_payees_path_tells_when_it_has_its_approvals()

@@ -39,7 +39,11 @@ public sealed class WebhookTests(FeedSite feed) : IAsyncLifetime
 
     public ValueTask InitializeAsync() => default;
 
-    public async ValueTask DisposeAsync() => await Ops.RemoveAsync(Name, Cancellation);
+    public async ValueTask DisposeAsync()
+    {
+        await feed.RenewIfFailedAsync();
+        await Ops.RemoveAsync(Name, Cancellation);
+    }
 
     [Fact]
     public async Task Reference_library_verifies_deliveries_before_during_and_after_a_rotation()

@@ -21,6 +21,13 @@ internal sealed partial class VaultSite
         return (Admins.Generate(policy, kind, holders), policy);
     }
 
+    /// <summary>The device keys that these nodes have now.</summary>
+    public async Task<NamedDevices> DevicesAsync(IEnumerable<NodeId> nodes)
+    {
+        var told = await Task.WhenAll(nodes.Select(node => Grid.GetNodeAsync(node, Cancellation)));
+        return NamedDevices.Of(told.Select(node => node.Value.DeviceKey!.Value));
+    }
+
     /// <summary>A request for a signature with such a key.</summary>
     public SignRequest SignShared(Hash256 key, KeyPolicy policy) =>
         Admins.Sign(key, policy, new SigningSubject.Message(policy.Algorithms[0], new byte[32], null), "m");

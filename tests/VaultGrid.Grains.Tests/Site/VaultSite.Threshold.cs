@@ -20,17 +20,22 @@ internal sealed partial class VaultSite
     {
         using var loop = new LoopLease();
         var site = Unstarted(clusters, nodes, new TestGrid(TestClock.Now.AddDays(-1), clusters: clusters), configure, settings);
-        await OrDisposeAsync(site, async () =>
-        {
-            await site.StartAllAsync();
-            await site.CertifyAllAsync();
-            foreach (var cluster in Enumerable.Range(1, clusters).Select(number => (uint)number))
-            {
-                var members = TestGrid.Membership([.. Enumerable.Range(1, nodes).Select(index => (uint)index)], cluster: cluster);
-                (await site.ExecuteAsync(site.Admins.ChangeMembership(members, cluster: cluster), members.ToUtf8())).EnsureDone();
-            }
-        });
+        await OrDisposeAsync(site, () => site.FoundClustersAsync(namesDevices: false));
         return site;
+    }
+
+    private async Task FoundClustersAsync(bool namesDevices)
+    {
+        await StartAllAsync();
+        var certified = await Task.WhenAll(Enclaves.Select(enclave => CertifyAsync(enclave.Node)));
+        foreach (var cluster in certified.GroupBy(status => status.Node.Cluster.Number))
+        {
+            var members = TestGrid.Membership([.. cluster.Select(status => status.Node.Index)], cluster: cluster.Key) with
+            {
+                Devices = namesDevices ? NamedDevices.Of(cluster.Select(status => status.DeviceKey!.Value)) : null,
+            };
+            (await ExecuteAsync(Admins.ChangeMembership(members, cluster: cluster.Key), members.ToUtf8())).EnsureDone();
+        }
     }
 
     private static VaultSite Unstarted(

@@ -158,6 +158,7 @@ internal sealed partial class VaultSite : IAsyncDisposable
 
         // The tests' token would keep a killed silo in memory.
         await _silo.StartAsync(CancellationToken.None);
+        Relay?.Serve(_simulated!);
         await Grains
             .GetGrain<IGridGrain>(IGridGrain.Key)
             .AttachAsync(new AttachSilo("test", [.. _attached.Select(attached => attached.Node)]), Cancellation);

@@ -7,6 +7,7 @@ namespace VaultGrid.Grains.Tests.Sites;
 
 /// <summary>Site 4 shows versions whose votes verify, and which no ceremony of the key has just made.</summary>
 [Collection(nameof(TestSites))]
+[OnLoop]
 public sealed class FalseVersionTests(TestSites sites) : IAsyncDisposable
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
@@ -16,7 +17,7 @@ public sealed class FalseVersionTests(TestSites sites) : IAsyncDisposable
 
     private KeyHolder Liar => new(sites.Nodes[3], Device.Parsed.Key.Hash);
 
-    public async ValueTask DisposeAsync() => await sites.HealAsync();
+    public async ValueTask DisposeAsync() => await sites.CleanUpAsync();
 
     [Fact]
     public void Holder_that_is_listed_three_times_has_no_three_votes()
@@ -24,7 +25,7 @@ public sealed class FalseVersionTests(TestSites sites) : IAsyncDisposable
         CertifiedVersion? Counted(int times, byte faulty)
         {
             var version = new KeyVersion(default, 2, null, default, [.. Enumerable.Repeat(Liar, times)], faulty, default, default);
-            return VotedVersion.Of(Voted(version), version.Holders, times, null, new CertificateCache(), DateTimeOffset.UtcNow);
+            return VotedVersion.Of(Voted(version), version.Holders, times, null, new CertificateCache(), TestClock.Now);
         }
 
         Assert.NotNull(Counted(times: 1, faulty: 0));

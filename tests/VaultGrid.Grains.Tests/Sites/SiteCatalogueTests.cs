@@ -4,11 +4,12 @@ namespace VaultGrid.Grains.Tests.Sites;
 
 /// <summary>What a site knows of keys that other sites coordinated.</summary>
 [Collection(nameof(TestSites))]
+[OnLoop]
 public sealed class SiteCatalogueTests(TestSites sites) : IAsyncDisposable
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
-    public async ValueTask DisposeAsync() => await sites.HealAsync();
+    public async ValueTask DisposeAsync() => await sites.CleanUpAsync();
 
     [Fact]
     public async Task Any_site_signs_with_a_key_that_another_created()

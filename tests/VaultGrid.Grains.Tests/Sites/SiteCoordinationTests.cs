@@ -4,6 +4,7 @@ namespace VaultGrid.Grains.Tests.Sites;
 
 /// <summary>Several sites coordinate the same key: at once, or one after another has left.</summary>
 [Collection(nameof(TestSites))]
+[OnLoop]
 public sealed class SiteCoordinationTests(TestSites sites) : IAsyncDisposable
 {
     private static readonly int[] All = [1, 2, 3, 4];
@@ -16,7 +17,7 @@ public sealed class SiteCoordinationTests(TestSites sites) : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         (sites.OptionsOf(2).SharedKeys.TendEvery, sites.OptionsOf(1).SharedKeys.CeremonyWait) = _usual;
-        await sites.HealAsync();
+        await sites.CleanUpAsync();
     }
 
     [Fact]
@@ -73,7 +74,7 @@ public sealed class SiteCoordinationTests(TestSites sites) : IAsyncDisposable
             };
         sites.TakeDown(1);
         var left = sites[1].DoAsync(reshare);
-        await hasLeft.Task.WaitAsync(VaultSite.Patience, TestContext.Current.CancellationToken);
+        await hasLeft.Task.WaitAsync(VaultSite.Patience, TestClock.Current, TestContext.Current.CancellationToken);
 
         await sites.HoldsAsync(2, key, version: 2);
         await sites[3].DoAsync(sites.SignRequest(key, policy, sites.Nodes[1..]));

@@ -24,10 +24,10 @@ public sealed class SiteGuardTests(TestSites sites) : IAsyncDisposable
         var (limits, usual) = (sites.OptionsOf(2).Sites, new SiteOptions());
         (limits.Calls, limits.CallsPerSecond, limits.Ceremonies) = (usual.Calls, usual.CallsPerSecond, usual.Ceremonies);
         (limits.Sessions, limits.PreparedSessions) = (usual.Sessions, usual.PreparedSessions);
-        await sites.HealAsync();
+        await sites.CleanUpAsync();
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task Site_learns_nothing_of_a_key_that_it_holds_no_share_of()
     {
         var holders = sites.Nodes[..3];
@@ -85,13 +85,13 @@ public sealed class SiteGuardTests(TestSites sites) : IAsyncDisposable
         Assert.Equal(RefusalCode.CallerRefused, (await sites[2].As("relay/a").GetGridAsync(Cancellation)).Code());
 
         // A relay in front of this site's own hides the site that has called it.
-        var (gate, ops) = (new RightsGate(sites[2].Grains, TimeProvider.System), CertificateIdentity.Client("ops").Value);
+        var (gate, ops) = (new RightsGate(sites[2].Grains, TestClock.Current), CertificateIdentity.Client("ops").Value);
         var front = CertificateIdentity.Relay("front").Value;
         Assert.Null((await gate.For(ops, front, hops: 1, "ops").GetGridAsync(Cancellation)).Refusal);
         Assert.Equal(RefusalCode.CallerRefused, (await gate.For(ops, front, hops: 2, "ops").GetGridAsync(Cancellation)).Code());
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task Site_can_neither_open_step_nor_close_the_session_of_another()
     {
         var (key, _) = await sites.MakeKeyAsync("sessions", KeyKind.Ed25519);
@@ -115,7 +115,7 @@ public sealed class SiteGuardTests(TestSites sites) : IAsyncDisposable
         Assert.NotNull((await AskAsync(1, opening)).Refusal);
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task Site_has_only_its_part_of_the_sessions_of_an_enclave()
     {
         var (key, policy) = await sites.MakeKeyAsync("crowded", KeyKind.Ed25519);
@@ -153,7 +153,7 @@ public sealed class SiteGuardTests(TestSites sites) : IAsyncDisposable
             );
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task Site_that_takes_all_it_may_of_every_table_stops_no_key_of_the_others()
     {
         var (common, policy) = await sites.MakeKeyAsync("filled", KeyKind.Ecdsa);
@@ -213,7 +213,7 @@ public sealed class SiteGuardTests(TestSites sites) : IAsyncDisposable
             _ = await AskAsync(4, new CloseSessionCall(session));
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task Site_that_a_resharing_leaves_out_cannot_spoil_it_once_a_staying_site_carries_it()
     {
         var (key, _) = await sites.MakeHeldAsync("not-spoiled");
@@ -239,7 +239,7 @@ public sealed class SiteGuardTests(TestSites sites) : IAsyncDisposable
         Assert.Equal(version.Number + 1, (await sites[1].VersionAsync(key)).Number);
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task Site_that_keeps_opening_new_plans_does_not_keep_its_removal_out()
     {
         var (key, _) = await sites.MakeHeldAsync("kept-turn");
@@ -255,7 +255,7 @@ public sealed class SiteGuardTests(TestSites sites) : IAsyncDisposable
         Assert.All(await RenewAsync(), opened => Assert.Null(opened.Refusal));
         sites.OptionsOf(2).Sites.Ceremonies = 32;
         var removed = sites[1].DoAsync(removal);
-        while (await Task.WhenAny(removed, Task.Delay(100, Cancellation)) != removed)
+        while (await Task.WhenAny(removed, Task.Delay(TimeSpan.FromMilliseconds(100), TestClock.Current, Cancellation)) != removed)
             _ = await RenewAsync();
 
         await removed;
@@ -280,7 +280,7 @@ public sealed class SiteGuardTests(TestSites sites) : IAsyncDisposable
         Assert.Contains("leaves the calling site out", (await AskAsync(4, ending)).Refusal?.Detail, StringComparison.Ordinal);
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task Refused_opening_of_the_same_id_takes_no_session_out_of_its_sites_count()
     {
         var plan = await PlanAsync((await sites.MakeHeldAsync("uncounted")).Key, coordinator: 4);
@@ -289,9 +289,9 @@ public sealed class SiteGuardTests(TestSites sites) : IAsyncDisposable
         sites.Incoming(2).ToEnclave.Holds = (_, kind) =>
             kind == EnclaveCallKind.OpenSession && arrived.TrySetResult() ? released.Task : Task.CompletedTask;
         var bad = AskAsync(4, new OpenSessionCall(plan with { ShareVersion = 99 }, default, []));
-        await arrived.Task.WaitAsync(VaultSite.Patience, Cancellation);
+        await arrived.Task.WaitAsync(VaultSite.Patience, TestClock.Current, Cancellation);
         var good = AskAsync(4, new OpenSessionCall(plan, default, []));
-        await Task.WhenAny(good, Task.Delay(300, Cancellation));
+        await Task.WhenAny(good, Task.Delay(TimeSpan.FromMilliseconds(300), TestClock.Current, Cancellation));
         released.SetResult();
         Assert.Equal((RefusalCode.SessionMismatch, null), ((await bad).Refusal?.Code, (await good).Refusal));
 
@@ -301,7 +301,7 @@ public sealed class SiteGuardTests(TestSites sites) : IAsyncDisposable
         );
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task Each_site_has_turns_in_which_no_other_disturbs_its_settlement()
     {
         var plan = CeremonyPlan
@@ -320,14 +320,14 @@ public sealed class SiteGuardTests(TestSites sites) : IAsyncDisposable
         Assert.Equal(callers.Length, winners.Count);
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task Site_may_carry_on_the_ceremony_of_another_but_not_interrupt_it()
     {
         var (key, _) = await sites.MakeKeyAsync("carried", KeyKind.Ed25519);
         var version = await sites[1].VersionAsync(key);
         var (opening, rival) = (RefreshOf(version), RefreshOf(version));
         var id = CeremonyPlan.Parse(opening.Plan.Span).Value.Id;
-        var time = new ManualTime(DateTimeOffset.UtcNow);
+        var time = new ManualTime(TestClock.Now);
         var options = new GridGrainOptions { Sites = { Ceremonies = 1 } };
         var places = new SitePlaces(Node, sites[2].Grains.GetGrain<ICustomersGrain>(IGridGrain.Key));
         var enclave = new GuardedEnclave(
@@ -370,7 +370,7 @@ public sealed class SiteGuardTests(TestSites sites) : IAsyncDisposable
         Assert.Null(await PassAsync(3, new SettleCeremonyCall(opening, [])));
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task Site_cannot_close_a_ceremony_that_the_serving_site_carries()
     {
         var (key, _) = await sites.MakeKeyAsync("own-ceremony", KeyKind.Ed25519);
@@ -394,7 +394,7 @@ public sealed class SiteGuardTests(TestSites sites) : IAsyncDisposable
         Assert.Null((await AskAsync(2, close)).Refusal);
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task Plan_that_a_site_makes_up_keeps_no_other_out()
     {
         var (key, _) = await sites.MakeKeyAsync("not-kept-out", KeyKind.Ed25519, 1, sites.Nodes[..3]);
@@ -405,7 +405,7 @@ public sealed class SiteGuardTests(TestSites sites) : IAsyncDisposable
         sites.Incoming(2).ToEnclave.Holds = (_, kind) =>
             kind == EnclaveCallKind.OpenCeremony && arrived.TrySetResult() ? released.Task : Task.CompletedTask;
         var rival = AskAsync(4, opening with { Plan = madeUp.ToBytes() });
-        await arrived.Task.WaitAsync(VaultSite.Patience, Cancellation);
+        await arrived.Task.WaitAsync(VaultSite.Patience, TestClock.Current, Cancellation);
 
         var opened = await AskAsync(3, opening);
         released.SetResult();
@@ -415,7 +415,7 @@ public sealed class SiteGuardTests(TestSites sites) : IAsyncDisposable
         Assert.Null((await AskAsync(3, new CloseCeremonyCall(plan.Id))).Refusal);
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task Site_cannot_keep_replacing_the_link_of_two_other_holders()
     {
         var (key, _) = await sites.MakeKeyAsync("relinked", KeyKind.Ecdsa);
@@ -434,7 +434,7 @@ public sealed class SiteGuardTests(TestSites sites) : IAsyncDisposable
         Assert.Null(await LinkAsync(3));
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task Site_that_floods_is_refused_and_the_others_are_served()
     {
         var (limits, goOn) = (sites.OptionsOf(2).Sites, new TaskCompletionSource());
@@ -458,7 +458,7 @@ public sealed class SiteGuardTests(TestSites sites) : IAsyncDisposable
             VaultSite.UntilAsync($"site {site} is served", async () => (await AskAsync(site, new PingCall())).Refusal is null);
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task Site_brings_no_key_to_a_cluster_that_has_reached_its_customers_limit()
     {
         NodeId[] others = [sites.Nodes[0], .. sites.Nodes[2..]];
@@ -494,10 +494,10 @@ public sealed class SiteGuardTests(TestSites sites) : IAsyncDisposable
         }
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task Site_is_held_to_its_rate_and_its_calls_under_way()
     {
-        var (time, answer) = (new ManualTime(DateTimeOffset.UtcNow), new TaskCompletionSource<Outcome<Done>>());
+        var (time, answer) = (new ManualTime(TestClock.Now), new TaskCompletionSource<Outcome<Done>>());
         var limits = new SiteOptions { Calls = 1, CallsPerSecond = 2 };
         var allowance = new SiteAllowance(sites[2].Service<OtherSites>().All[0], limits, sites[2].Service<SiteInstruments>(), time);
         async Task<string?> CallAsync() => (await allowance.RunAsync(() => answer.Task)).Refusal?.Detail;

@@ -14,6 +14,7 @@ public sealed class SiteHostingTests(TestSites sites) : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
+        await sites.RenewIfFailedAsync();
         await sites[4]
             .RestartSiloAsync(false, ("VaultGrid:Relay:CallsOnly", "false"), ("VaultGrid:Health:Port", null!), (FirstCluster, "1"));
         await sites.HealAsync();

@@ -42,7 +42,7 @@ internal sealed class SiteKey(TestSites sites, VerifiedKey key)
             key.Clusters,
             NewMessage().ToBytes(),
             null,
-            DateTimeOffset.UtcNow
+            TestClock.Now
         );
 
     private SignParameters NewMessage()

@@ -11,7 +11,7 @@ public sealed class SiteLifeTests(TestSites sites) : IAsyncDisposable
             ? [.. Enum.GetValues<KeyKind>().Where(kind => kind.IsShared())]
             : [KeyKind.Ed25519];
 
-    public async ValueTask DisposeAsync() => await sites.HealAsync();
+    public async ValueTask DisposeAsync() => await sites.CleanUpAsync();
 
     [Theory]
     [MemberData(nameof(Kinds))]

@@ -2,6 +2,7 @@ namespace VaultGrid.Grains.Tests.Sites;
 
 /// <summary>Requests at any site, under each site's own administrators.</summary>
 [Collection(nameof(TestSites))]
+[OnLoop]
 public sealed class SiteRequestTests(TestSites sites) : IAsyncDisposable
 {
     /// <summary>Where late approvals are brought, and whether the request has expired by then, which takes time.</summary>
@@ -10,7 +11,7 @@ public sealed class SiteRequestTests(TestSites sites) : IAsyncDisposable
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
-    public async ValueTask DisposeAsync() => await sites.HealAsync();
+    public async ValueTask DisposeAsync() => await sites.CleanUpAsync();
 
     [Fact]
     public async Task Creation_gathers_the_quorum_of_every_site_at_any_site()
@@ -73,7 +74,7 @@ public sealed class SiteRequestTests(TestSites sites) : IAsyncDisposable
         Assert.Equal("held", (await sites.StatusAsync(4, key)).Holders[3].State);
 
         await VaultSite.UntilAsync("the request expires", () =>
-            Task.FromResult(!isExpired || DateTimeOffset.UtcNow > request.Expires.AddSeconds(2))
+            Task.FromResult(!isExpired || TestClock.Now > request.Expires.AddSeconds(2))
         );
         await DoAsync(at, request, 4);
         Assert.Equal(ShareState.Deleted, (await sites.ShareAsync(4, key)).State);

@@ -5,6 +5,7 @@ namespace VaultGrid.Grains.Tests.Sites;
 
 /// <summary>What holds across sites for every scheme. The kinds that differ only in their curve run with <c>SOAK=1</c>.</summary>
 [Collection(nameof(TestSites))]
+[OnLoop]
 public sealed class SiteSchemeTests(TestSites sites) : IAsyncDisposable
 {
     private static readonly int[] All = [1, 2, 3, 4];
@@ -19,7 +20,7 @@ public sealed class SiteSchemeTests(TestSites sites) : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         sites.OptionsOf(1).SharedKeys.Grudge = new SharedKeyOptions().Grudge;
-        await sites.HealAsync();
+        await sites.CleanUpAsync();
     }
 
     [Theory, MemberData(nameof(Kinds))]

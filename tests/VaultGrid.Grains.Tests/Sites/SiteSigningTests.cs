@@ -12,7 +12,7 @@ public sealed class SiteSigningTests(TestSites sites) : IAsyncDisposable
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
-    public async ValueTask DisposeAsync() => await sites.HealAsync();
+    public async ValueTask DisposeAsync() => await sites.CleanUpAsync();
 
     [Fact]
     public async Task Site_that_lies_costs_only_its_holder()
@@ -44,7 +44,7 @@ public sealed class SiteSigningTests(TestSites sites) : IAsyncDisposable
         }
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task Refusal_of_one_other_site_is_not_final_even_where_nobody_else_answers()
     {
         var (key, policy) = await sites.MakeKeyAsync("refused", KeyKind.Ed25519);
@@ -62,7 +62,7 @@ public sealed class SiteSigningTests(TestSites sites) : IAsyncDisposable
         await sites[1].DoAsync(request);
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task Paused_site_is_not_waited_for_and_is_used_again_when_it_resumes()
     {
         var (key, policy) = await sites.MakeKeyAsync("paused", KeyKind.Ed25519);
@@ -71,7 +71,7 @@ public sealed class SiteSigningTests(TestSites sites) : IAsyncDisposable
 
         await VaultSite.UntilAsync("site b counts as silent", async () =>
         {
-            using var impatient = new CancellationTokenSource(TimeSpan.FromMilliseconds(200));
+            using var impatient = new CancellationTokenSource(TimeSpan.FromMilliseconds(200), TestClock.Current);
             var asking = paused.AskAsync(new SessionKeyCall(), impatient.Token);
             await Task.WhenAny(asking);
             return !asking.IsCanceled && (await asking).Refusal?.Detail == "site 'b' has stopped answering";
@@ -88,7 +88,7 @@ public sealed class SiteSigningTests(TestSites sites) : IAsyncDisposable
         });
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task Site_that_brings_a_decryption_to_the_other_holders_first_does_not_fail_it()
     {
         var (hash, _) = await sites.MakeKeyAsync("forestalled", KeyKind.Dise);
@@ -108,7 +108,7 @@ public sealed class SiteSigningTests(TestSites sites) : IAsyncDisposable
         Assert.NotEqual(0, liar);
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task Vote_of_another_sites_holder_gets_its_present_certificate_and_no_forged_one()
     {
         var (key, _) = await sites.MakeKeyAsync("renewed", KeyKind.Ed25519);
@@ -151,7 +151,7 @@ public sealed class SiteSigningTests(TestSites sites) : IAsyncDisposable
         Assert.Equal([expired.Der, expired.Der], await RenewedAsync());
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task Rejection_reaches_the_holders_of_other_sites()
     {
         var (key, policy) = await sites.MakeKeyAsync("rejected", KeyKind.Ed25519);

@@ -5,7 +5,7 @@ namespace VaultGrid.Grains.Tests.Sites;
 [Collection(nameof(TestSites))]
 public sealed class SiteStatusTests(TestSites sites) : IAsyncDisposable
 {
-    public async ValueTask DisposeAsync() => await sites.HealAsync();
+    public async ValueTask DisposeAsync() => await sites.CleanUpAsync();
 
     [Fact]
     public async Task The_status_and_the_metrics_name_a_site_that_stands_still_until_it_goes_on()
@@ -21,7 +21,7 @@ public sealed class SiteStatusTests(TestSites sites) : IAsyncDisposable
         Assert.Equal(1, Gauges()["c"]);
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task Call_about_another_sites_cluster_or_node_is_told_whose_it_is()
     {
         var (node, cancellation) = (sites.Nodes[1], VaultSite.Cancellation);

@@ -5,13 +5,14 @@ namespace VaultGrid.Grains.Tests.Sites;
 
 /// <summary>Payments with an ECDSA key of four sites, whose rules let each holder sign for 1 ETH a day.</summary>
 [Collection(nameof(TestSites))]
+[OnLoop]
 public sealed class SiteWalletTests(TestSites sites) : IAsyncDisposable
 {
     private const string Payee = "0x52908400098527886E0F7030069857D2E4169EE7";
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
-    public async ValueTask DisposeAsync() => await sites.HealAsync();
+    public async ValueTask DisposeAsync() => await sites.CleanUpAsync();
 
     [Fact]
     public async Task Wallet_of_one_site_pays_while_another_is_down_and_the_total_holds_at_all()

@@ -1,21 +1,19 @@
-using System.Security.Cryptography;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
 using VaultGrid.Client.Secrets;
 using VaultGrid.Grains.Sites;
-using VaultGrid.LocalGrid;
-using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Grains.Tests.Sites;
 
 /// <summary>
-/// Sites under one Root that call each other's relays over TLS. Site i has cluster i with the node i/1, and its silo is in this process.
+/// Sites under one Root that call each other's relays. Site i has cluster i with the node i/1, and its silo is in this process.
 /// </summary>
 public sealed class TestSites : IAsyncLifetime
 {
+    private const int Count = 4;
+
     private readonly List<VaultSite> _sites = [];
     private readonly List<IncomingCalls> _incoming = [];
-    private DirectoryInfo? _chainFolder;
     private TlsIdentity? _identity;
 
     /// <summary>The CAs, and the people in the keys' own policies.</summary>
@@ -25,15 +23,12 @@ public sealed class TestSites : IAsyncLifetime
     internal SiteAdmins Offices { get; private set; } = null!;
 
     /// <summary>The chain <c>local</c> of the shared sites' wallets.</summary>
-    internal LocalChain Chain { get; private set; } = null!;
+    internal SiteEvm Chain { get; } = new();
 
-    internal TlsIdentity Identity =>
-        _identity ??= TlsIdentity
-            .FromPem(PemEncoding.WriteString("CERTIFICATE", Client.Der), Client.Key.ExportPkcs8PrivateKeyPem(), [])
-            .Value;
+    internal TlsIdentity Identity => _identity ??= Client.ToIdentity();
 
     /// <summary>The client that may use every key without approvals.</summary>
-    internal ForgedCertificate Client => field ??= Admins.Leaf(Admins.RelayCa, CertificateIdentity.Client("desk").Value);
+    internal ForgedCertificate Client { get; private set; } = null!;
 
     internal NodeId[] Nodes => [.. _sites.Select(site => site.Enclaves[0].Node)];
 
@@ -42,43 +37,22 @@ public sealed class TestSites : IAsyncLifetime
     /// <summary>A site by its number, from 1.</summary>
     internal VaultSite this[int site] => _sites[site - 1];
 
-    /// <summary>Sites for one test, where the shared ones won't do.</summary>
-    internal static async Task<TestSites> StartAsync(int count, params (string Key, string Value)[] settings)
-    {
-        var sites = new TestSites();
-        await sites.BeginAsync(count, haveOwnAdmins: false, settings);
-        return sites;
-    }
-
-    /// <summary>The same, each with administrators of its own.</summary>
-    internal static async Task<TestSites> StartApartAsync(int count, params (string Key, string Value)[] settings)
-    {
-        var sites = new TestSites();
-        await sites.BeginAsync(count, haveOwnAdmins: true, settings);
-        return sites;
-    }
-
     public async ValueTask InitializeAsync()
     {
-        _chainFolder = Directory.CreateTempSubdirectory("vg-sites-");
-        Chain = await LocalChain.StartAsync(_chainFolder.FullName);
+        using var loop = new LoopLease();
+        await Chain.InitializeAsync();
         var settings = Chain.Settings();
 
         // Accounts go on polling beside all later tests.
         settings.PollInterval = TimeSpan.FromMilliseconds(250);
-        var chain = ChainConfiguration.Of("local", settings).Select(setting => (setting.Key, setting.Value));
-        await BeginAsync(4, haveOwnAdmins: true, [.. chain]);
+        await BeginAsync([.. SiteDefaults.Patient, .. settings.Named("local")]);
     }
 
     /// <summary>A running site's settings, for a test to change and put back.</summary>
     internal GridGrainOptions OptionsOf(int site) => this[site].Service<IOptions<GridGrainOptions>>().Value;
 
     /// <summary>The use of keys at a site by <see cref="Client"/>, who verifies everything.</summary>
-    internal SharedKeyCaller CallerAt(int site)
-    {
-        var known = new KnownAuthorities(TrustedAuthorities.Of(AuthorityBundle.Parse(Admins.Bundle()).Value, DateTimeOffset.UtcNow).Value);
-        return new SharedKeyCaller(this[site].Grid.SharedKeys, Identity, known, TimeProvider.System);
-    }
+    internal SharedKeyCaller CallerAt(int site) => new(this[site].Grid.SharedKeys, Identity, Admins.Known(), TestClock.Current);
 
     /// <summary>What the other sites ask of one.</summary>
     internal IncomingCalls Incoming(int site) => _incoming[site - 1];
@@ -149,6 +123,14 @@ public sealed class TestSites : IAsyncLifetime
         return NamedDevices.Of(told.Select(node => node.Value.DeviceKey!.Value));
     }
 
+    /// <summary>Leaves the sites running and honest for the next test, whose requests are dated from now.</summary>
+    internal async Task CleanUpAsync()
+    {
+        await this.RenewIfFailedAsync();
+        await HealAsync();
+        Admins.Now = TestClock.Now;
+    }
+
     /// <summary>Ends every pause and lie, and waits until all sites use each other again.</summary>
     internal async Task HealAsync()
     {
@@ -170,31 +152,26 @@ public sealed class TestSites : IAsyncLifetime
     public async ValueTask DisposeAsync()
     {
         _incoming.ForEach(incoming => incoming.Resume());
-        await Task.WhenAll(_sites.Select(site => site.DisposeAsync().AsTask()));
-        _sites.Clear();
+        _incoming.Clear();
         _identity?.Dispose();
-        if (Chain is not null)
-            await Chain.DisposeAsync();
-        _chainFolder?.Delete(recursive: true);
+        _identity = null;
+        var stops = _sites.ConvertAll(site => site.DisposeAsync().AsTask());
+        _sites.Clear();
+        await Task.WhenAll(stops);
+        await Chain.DisposeAsync();
     }
 
-    private async Task BeginAsync(int count, bool haveOwnAdmins, (string Key, string Value)[] settings)
+    private async Task BeginAsync((string Key, string Value)[] settings)
     {
-        Admins = new TestGrid(DateTimeOffset.UtcNow.AddDays(-1), clusters: count);
-        Offices = new SiteAdmins(Admins, haveOwnAdmins);
-        int[] ports = [.. Enumerable.Range(0, count).Select(_ => FreePort.Take())];
-        _incoming.AddRange(ports.Select(_ => new IncomingCalls()));
-        var starts = _incoming
-            .Select(
-                (incoming, place) =>
-                    VaultSite.StartAmongAsync(
-                        place + 1,
-                        ports,
-                        Admins,
-                        Offices,
-                        services => incoming.ToEnclave.Attach(services.AddSingleton<IIncomingGrainCallFilter>(incoming)),
-                        settings
-                    )
+        Admins = new TestGrid(TestClock.Now.AddDays(-1), clusters: Count);
+        Offices = new SiteAdmins(Admins, areOwn: true);
+        Client = Admins.NewClient("desk");
+        var relays = new SiteRelays(Count, Admins);
+        _incoming.AddRange(Enumerable.Range(0, Count).Select(_ => new IncomingCalls()));
+        var starts = Enumerable
+            .Range(1, Count)
+            .Select(site =>
+                VaultSite.StartAmongAsync(site, relays, Admins, Offices, services => Attach(services, Incoming(site)), settings)
             )
             .ToList();
         try
@@ -207,6 +184,12 @@ public sealed class TestSites : IAsyncLifetime
                 await (await started).DisposeAsync();
             throw;
         }
+    }
+
+    private void Attach(IServiceCollection services, IncomingCalls incoming)
+    {
+        incoming.ToEnclave.Attach(services.AddSingleton<IIncomingGrainCallFilter>(incoming));
+        ProxyHandler.Attach(services, Chain.Proxy);
     }
 }
 

@@ -6,6 +6,7 @@ using static VaultGrid.Client.PaymentStates;
 namespace VaultGrid.Grains.Tests.Wallets;
 
 /// <summary>Opening accounts, their address books, rights and statements.</summary>
+[OnLoop]
 public sealed class AccountTests(WalletSite site) : WalletTests(site)
 {
     private const string Acme = "0x52908400098527886E0F7030069857D2E4169EE7";

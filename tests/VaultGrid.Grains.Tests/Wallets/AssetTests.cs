@@ -32,7 +32,7 @@ public sealed class AssetTests(WalletSite site) : WalletTests(site)
         Assert.Equal(["4", "3"], (await account.BalancesAsync()).Skip(1).Select(balance => balance.Amount));
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public void A_symbol_with_the_sign_of_Tether_is_found_and_clashes_as_one_with_a_T()
     {
         var (coin, tether) = (new Asset("ETH", 18), Site.Usdc with { Symbol = "USD₮" });
@@ -55,7 +55,7 @@ public sealed class AssetTests(WalletSite site) : WalletTests(site)
         Assert.Equal(lines, (await account.StatementAsync()).Count(line => line["received"] != "0"));
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task A_token_whose_balance_reverts_hides_no_other_asset()
     {
         var account = await Site.OpenAsync();
@@ -76,7 +76,7 @@ public sealed class AssetTests(WalletSite site) : WalletTests(site)
         await account.PayAsync(account.Order("coin"), Final);
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task An_order_is_read_as_people_write_it_and_a_name_or_URI_is_refused_with_the_cause()
     {
         var account = await Site.OpenAsync();
@@ -125,7 +125,7 @@ public sealed class AssetTests(WalletSite site) : WalletTests(site)
         var account = await Site.OpenAsync();
         await Site.Chain.AutomineAsync(false);
         await account.PayAsync(account.Order("late"), Sent);
-        var closing = DateTimeOffset.UtcNow;
+        var closing = TestClock.Now;
         Assert.Empty(await account.StatementAsync(before: closing));
 
         await account.CancelAsync("late");

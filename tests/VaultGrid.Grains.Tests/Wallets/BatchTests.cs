@@ -6,7 +6,8 @@ using static VaultGrid.Client.PaymentStates;
 
 namespace VaultGrid.Grains.Tests.Wallets;
 
-/// <summary>Batches of payouts on anvil.</summary>
+/// <summary>Batches of payouts on an EVM chain.</summary>
+[OnLoop]
 public sealed class BatchTests(WalletSite site) : WalletTests(site)
 {
     private const string Stranger = "0x52908400098527886E0F7030069857D2E4169EE7";
@@ -138,7 +139,7 @@ public sealed class BatchTests(WalletSite site) : WalletTests(site)
         // Under load an order may expire before it arrives.
         for (
             var life = 2;
-            (await Site.SendAsync(account, order with { Expires = DateTimeOffset.UtcNow.AddSeconds(life) })).Refusal is { } late;
+            (await Site.SendAsync(account, order with { Expires = TestClock.Now.AddSeconds(life) })).Refusal is { } late;
             life *= 2
         )
             Assert.Equal(RefusalCode.RequestExpired, late.Code);

@@ -8,7 +8,7 @@ using static VaultGrid.Client.PaymentStates;
 
 namespace VaultGrid.Grains.Tests.Wallets;
 
-/// <summary>Batches of payouts on a real Bitcoin node.</summary>
+/// <summary>Batches of payouts on Bitcoin.</summary>
 public sealed class BitcoinBatchTests(WalletSite site) : WalletTests(site)
 {
     [Fact]
@@ -32,7 +32,7 @@ public sealed class BitcoinBatchTests(WalletSite site) : WalletTests(site)
         Assert.Equal(0.5m - lines.Sum(line => Number(line["fee"])), Number((await account.BalancesAsync())[0].Amount));
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task Payouts_of_one_transaction_are_cancelled_only_together()
     {
         var account = await OpenAsync(42);
@@ -58,7 +58,7 @@ public sealed class BitcoinBatchTests(WalletSite site) : WalletTests(site)
         Assert.Equal(1 - Number((await account.GetAsync("one")).Fee!), Number((await account.BalancesAsync())[0].Amount));
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task A_lost_final_block_takes_all_payouts_back_and_they_end_again_after_a_restart()
     {
         var account = await OpenAsync(43);
@@ -66,10 +66,10 @@ public sealed class BitcoinBatchTests(WalletSite site) : WalletTests(site)
         await account.ApproveAsync(await account.GetAsync("one"));
         var paid = await account.UntilAsync("two", Final);
 
-        var height = (await Site.Bitcoin.CallAsync("", "getblockcount")).GetInt64();
-        await Site.Bitcoin.CallAsync("", "invalidateblock", paid.Block!.Hash);
+        var height = (await Site.Bitcoin.CallAsync("getblockcount")).GetInt64();
+        await Site.Bitcoin.CallAsync("invalidateblock", paid.Block!.Hash);
         for (var block = paid.Block.Number; block <= height + 1; block++)
-            await Site.Bitcoin.CallAsync("", "generateblock", "raw(54)", new JsonArray());
+            await Site.Bitcoin.CallAsync("generateblock", "raw(54)", new JsonArray());
         await VaultSite.UntilAsync("the alarm is raised unasked", async () => await account.AlarmAsync() is not null);
         await account.UntilAsync("two", Sent);
         await Site.RestartSiloAsync();
@@ -80,7 +80,7 @@ public sealed class BitcoinBatchTests(WalletSite site) : WalletTests(site)
         Assert.Null((await account.RepairAsync()).Alarm);
     }
 
-    [Theory]
+    [Theory, OnLoop]
     [InlineData("each 0.25 BTC", "'each'")]
     [InlineData("total 0.25 BTC in 1d", "too small for this signature")]
     public async Task Limits_bound_the_sum_of_the_one_signature(string limit, string words)
@@ -114,7 +114,7 @@ public sealed class BitcoinBatchTests(WalletSite site) : WalletTests(site)
                 Path = $"m/84'/1'/{number}'",
             }
         );
-        await Site.Faucet.FundAsync(BitcoinAddress.Parse(account.Status.Address).Value.Script, [BitcoinAmount.SatoshiPerBitcoin]);
+        await Site.Bitcoin.FundAsync(BitcoinAddress.Parse(account.Status.Address).Value.Script, [BitcoinAmount.SatoshiPerBitcoin]);
         return account;
     }
 }

@@ -6,7 +6,7 @@ using static VaultGrid.Client.PaymentStates;
 
 namespace VaultGrid.Grains.Tests.Wallets;
 
-/// <summary>Payments from one coin that spend each other's change, on a real Bitcoin node.</summary>
+/// <summary>Payments from one coin that spend each other's change, on Bitcoin.</summary>
 public sealed class BitcoinChangeTests(WalletSite site) : WalletTests(site)
 {
     private const int LongestChain = 25;
@@ -21,7 +21,7 @@ public sealed class BitcoinChangeTests(WalletSite site) : WalletTests(site)
         var account = await OpenAsync(own);
         var sent = await Task.WhenAll(Enumerable.Range(1, 5).Select(n => PayAsync(own, account, $"WD-{n}")));
 
-        await Site.Faucet.MineAsync();
+        await Site.Bitcoin.MineAsync();
         var mined = await Task.WhenAll(sent.Select(payment => account.UntilAsync(payment.Id, Included)));
         Assert.Single(mined.DistinctBy(payment => payment.Block));
         Assert.Equal(0.05m, await ReceivedAsync(account));
@@ -39,12 +39,12 @@ public sealed class BitcoinChangeTests(WalletSite site) : WalletTests(site)
 
         await account.SubmitAsync($"WD-{LongestChain}", Sign(own, (await account.SpeedUpAsync($"WD-{LongestChain}")).Value));
         await account.UntilAsync($"WD-{LongestChain}", payment => payment is { State: Sent, Unsigned: null });
-        await Site.Faucet.MineAsync();
+        await Site.Bitcoin.MineAsync();
         Assert.Equal(0.25m, await ReceivedAsync(account));
         await PayAsync(own, account, "more");
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task Change_is_available_only_while_its_payment_is_sent_and_has_one_version()
     {
         var account = await OpenAsync(100);
@@ -118,7 +118,7 @@ public sealed class BitcoinChangeTests(WalletSite site) : WalletTests(site)
         Assert.Equal(0.3m, await ReceivedAsync(account));
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task A_cancelled_child_leaves_its_parent_paid()
     {
         var account = await OpenChainAsync(103, "parent", "child");
@@ -128,7 +128,7 @@ public sealed class BitcoinChangeTests(WalletSite site) : WalletTests(site)
         Assert.Equal(0.1m, await ReceivedAsync(account));
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task A_parent_is_cancelled_after_its_child_whose_id_is_never_paid()
     {
         var account = await OpenChainAsync(104, "parent", "child");
@@ -151,33 +151,33 @@ public sealed class BitcoinChangeTests(WalletSite site) : WalletTests(site)
         var (account, other) = (await OpenAsync(own), await OpenAsync(105));
 
         // It enters the pool weeks ago, leaves with its child when the next one enters, and is then too cheap to return.
-        await Site.Bitcoin.CallAsync("", "setmocktime", DateTimeOffset.UtcNow.AddDays(-20).ToUnixTimeSeconds());
+        await Site.Bitcoin.CallAsync("setmocktime", TestClock.Now.AddDays(-20).ToUnixTimeSeconds());
         var parent = await PayAsync(own, account, "parent");
         await PayAsync(own, account, "child");
         var unsigned = await account.SendAsync("unsigned", "0.01");
-        await Site.Bitcoin.CallAsync("", "setmocktime", 0);
-        await Site.Bitcoin.CallAsync("", "prioritisetransaction", parent.Hash, 0, -1_000_000);
+        await Site.Bitcoin.CallAsync("setmocktime", 0);
+        await Site.Bitcoin.CallAsync("prioritisetransaction", parent.Hash, 0, -1_000_000);
         await other.PayAsync(other.Order("next", "0.5"), Final);
         await account.UntilAsync("child", Signed);
         await account.UntilItSaysAsync("child", "payment parent that no node has");
         await account.UntilItSaysAsync("unsigned", "payment child that no node has");
         await account.SubmitAsync("unsigned", Sign(own, unsigned));
 
-        await Site.Bitcoin.CallAsync("", "prioritisetransaction", parent.Hash, 0, 1_000_000);
+        await Site.Bitcoin.CallAsync("prioritisetransaction", parent.Hash, 0, 1_000_000);
         await account.UntilAsync("unsigned", Sent);
         await account.UntilAsync("unsigned", Final);
         Assert.Equal(0.03m, await ReceivedAsync(account));
         Assert.DoesNotContain(await account.EventsAsync(), news => news.Type == EventTypes.PaymentUnknown);
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task A_chain_whose_block_is_lost_is_paid_once_in_another()
     {
         var account = await OpenChainAsync(106, "first", "second", "third");
         await Site.Bitcoin.MineAsync(1, LockingScript.P2wsh([0x54]).Bytes);
         var lost = (await account.UntilAsync("third", Included)).Block!;
         await account.PayAsync(account.Order("fourth", "0.1"), Sent);
-        await Site.Bitcoin.CallAsync("", "invalidateblock", lost.Hash);
+        await Site.Bitcoin.CallAsync("invalidateblock", lost.Hash);
         await account.UntilAsync("third", Sent);
         Assert.Contains("speed up fourth", (await account.SpeedUpAsync("third")).Refusal?.Detail, StringComparison.Ordinal);
 
@@ -187,7 +187,7 @@ public sealed class BitcoinChangeTests(WalletSite site) : WalletTests(site)
         Assert.Equal(0.4m, await ReceivedAsync(account));
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task A_parent_whose_coin_is_spent_elsewhere_makes_its_children_unknown_once_that_is_final()
     {
         using var own = new TestWallet(103, coin: 1);
@@ -227,12 +227,12 @@ public sealed class BitcoinChangeTests(WalletSite site) : WalletTests(site)
 
     // A block with nothing else from the pool.
     private async Task MineAsync(params JsonNode[] transactions) =>
-        await Site.Bitcoin.CallAsync("", "generateblock", "raw(53)", new JsonArray(transactions));
+        await Site.Bitcoin.CallAsync("generateblock", "raw(53)", new JsonArray(transactions));
 
     // A transaction with its ancestors, as the node's pool counts them.
     private async Task<(int Ancestors, decimal Rate)> EntryAsync(PaymentStatus payment)
     {
-        var entry = await Site.Bitcoin.CallAsync("", "getmempoolentry", payment.Hash);
+        var entry = await Site.Bitcoin.CallAsync("getmempoolentry", payment.Hash);
         var fees = entry.GetProperty("fees").GetProperty("ancestor").GetDecimal() * BitcoinAmount.SatoshiPerBitcoin;
         return (entry.GetProperty("ancestorcount").GetInt32(), fees / entry.GetProperty("ancestorsize").GetInt32());
     }
@@ -248,7 +248,7 @@ public sealed class BitcoinChangeTests(WalletSite site) : WalletTests(site)
         Site.Bitcoin.Need();
         var account = await Site.OpenAsync(opening => change(opening with { Chain = "bitcoin:regtest" }));
         var script = BitcoinAddress.Parse(account.Status.Address).Value.Script;
-        await Site.Faucet.FundAsync(script, [.. Enumerable.Repeat(BitcoinAmount.SatoshiPerBitcoin, coins)]);
+        await Site.Bitcoin.FundAsync(script, [.. Enumerable.Repeat(BitcoinAmount.SatoshiPerBitcoin, coins)]);
         return account;
     }
 
@@ -263,7 +263,7 @@ public sealed class BitcoinChangeTests(WalletSite site) : WalletTests(site)
     private async Task<decimal> ReceivedAsync(TestAccount account)
     {
         var script = Convert.ToHexString(BitcoinAddress.Parse(account.Payee).Value.Script.Bytes.Span);
-        var scan = await Site.Bitcoin.CallAsync("", "scantxoutset", "start", new JsonArray($"raw({script})"));
+        var scan = await Site.Bitcoin.CallAsync("scantxoutset", "start", new JsonArray($"raw({script})"));
         return scan.GetProperty("total_amount").GetDecimal();
     }
 }

@@ -5,7 +5,7 @@ using static VaultGrid.Client.PaymentStates;
 
 namespace VaultGrid.Grains.Tests.Wallets;
 
-/// <summary>Payments on a real Bitcoin node.</summary>
+/// <summary>Payments on Bitcoin.</summary>
 public sealed class BitcoinPaymentTests(WalletSite site) : WalletTests(site)
 {
     [Fact]
@@ -38,7 +38,7 @@ public sealed class BitcoinPaymentTests(WalletSite site) : WalletTests(site)
         Assert.Equal((2 - fees, "0"), (await ReceivedAsync(account), (await account.BalancesAsync())[0].Amount));
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task A_key_that_four_nodes_share_pays_through_a_node_that_is_down_and_a_lost_block()
     {
         var policy = Site.Policy("frost", mark: "") with { Algorithms = [SigningAlgorithm.BitcoinTransaction] };
@@ -60,13 +60,13 @@ public sealed class BitcoinPaymentTests(WalletSite site) : WalletTests(site)
 
         await Site.Bitcoin.MineAsync(1, LockingScript.P2wsh([0x52]).Bytes);
         var lost = (await account.UntilAsync("shared", Included)).Block!;
-        await Site.Bitcoin.CallAsync("", "invalidateblock", lost.Hash);
+        await Site.Bitcoin.CallAsync("invalidateblock", lost.Hash);
         await account.UntilAsync("shared", Sent);
         Assert.NotEqual(lost, (await account.UntilAsync("shared", Final)).Block);
         Assert.Equal(0.25m, await ReceivedAsync(account));
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task A_shared_ECDSA_key_spends_several_coins_and_speeds_up()
     {
         var policy = Site.Policy("dkls", mark: "");
@@ -86,10 +86,10 @@ public sealed class BitcoinPaymentTests(WalletSite site) : WalletTests(site)
         var account = await OpenAsync(opening => opening with { Path = "m/84'/1'/1'" }, coins: 2);
 
         // It enters the pool weeks ago, leaves when the next one enters, and is then too cheap to return.
-        await Site.Bitcoin.CallAsync("", "setmocktime", DateTimeOffset.UtcNow.AddDays(-20).ToUnixTimeSeconds());
+        await Site.Bitcoin.CallAsync("setmocktime", TestClock.Now.AddDays(-20).ToUnixTimeSeconds());
         var cheap = await account.PayAsync(account.Order("cheap", "0.25"), Sent);
-        await Site.Bitcoin.CallAsync("", "setmocktime", 0);
-        await Site.Bitcoin.CallAsync("", "prioritisetransaction", cheap.Hash, 0, -1_000_000);
+        await Site.Bitcoin.CallAsync("setmocktime", 0);
+        await Site.Bitcoin.CallAsync("prioritisetransaction", cheap.Hash, 0, -1_000_000);
         await account.PayAsync(account.Order("next", "0.5"), Sent);
         Assert.Equal(Signed, (await account.UntilAsync("cheap", payment => payment.State != Sent)).State);
 
@@ -98,7 +98,7 @@ public sealed class BitcoinPaymentTests(WalletSite site) : WalletTests(site)
         Assert.Equal(0.75m, await ReceivedAsync(account));
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task Neither_a_pool_nor_a_block_between_two_questions_makes_a_payment_unknown()
     {
         var account = await OpenAsync(opening => opening with { Path = "m/84'/1'/2'" }, coins: 1);
@@ -111,7 +111,7 @@ public sealed class BitcoinPaymentTests(WalletSite site) : WalletTests(site)
         var nextLook = new TaskCompletionSource<string>(TaskCreationOptions.RunContinuationsAsynchronously);
         Site.BitcoinNode.On("getmempoolentry", async call =>
         {
-            await Site.Faucet.MineAsync();
+            await Site.Bitcoin.MineAsync();
             Site.BitcoinNode.On("getblockcount", async look =>
             {
                 nextLook.TrySetResult((await account.GetAsync("raced")).State);
@@ -119,11 +119,11 @@ public sealed class BitcoinPaymentTests(WalletSite site) : WalletTests(site)
             });
             await call.PassAsync();
         });
-        Assert.NotEqual(Unknown, await nextLook.Task.WaitAsync(TestAccount.Patience, Cancellation));
+        Assert.NotEqual(Unknown, await nextLook.Task.WaitAsync(TestAccount.Patience, TestClock.Current, Cancellation));
         await account.UntilAsync("raced", Final);
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task A_client_signs_no_PSBT_for_an_account_on_another_familys_chain()
     {
         using var own = new TestWallet(48, coin: 1);
@@ -142,7 +142,7 @@ public sealed class BitcoinPaymentTests(WalletSite site) : WalletTests(site)
             PaymentCheck.Check(account.Status with { Chain = chain }, payment, order, TokenBook.BuiltIn).Refusal?.Code;
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task A_users_own_key_signs_the_PSBT_and_coins_that_it_spends_elsewhere_make_a_payment_unknown()
     {
         using var own = new TestWallet(7, coin: 1);
@@ -170,14 +170,14 @@ public sealed class BitcoinPaymentTests(WalletSite site) : WalletTests(site)
             Assert.Equal(RefusalCode.WalletSignature, (await account.SubmitAsync("own", wrong)).Code());
 
         // Its signer sends it past the wallet.
-        await Site.Bitcoin.CallAsync("", "sendrawtransaction", Convert.ToHexString(whole.ToBytes()));
+        await Site.Bitcoin.CallAsync("sendrawtransaction", Convert.ToHexString(whole.ToBytes()));
         Assert.Equal(RefusalCode.WalletConflict, (await account.CancelAsync("own")).Code());
         await account.SubmitAsync("own", SignPsbt(payment).ToBytes());
         Assert.Equal(whole.Id.ToString(), (await account.UntilAsync("own", Final)).Hash);
 
         other = await PreviewAsync();
         payment = await account.SendAsync("displaced", "0.25");
-        await Site.Bitcoin.CallAsync("", "sendrawtransaction", Convert.ToHexString(other.ToBytes()));
+        await Site.Bitcoin.CallAsync("sendrawtransaction", Convert.ToHexString(other.ToBytes()));
         await Site.Bitcoin.MineAsync(2, LockingScript.P2wsh([0x52]).Bytes);
         await account.SubmitAsync("displaced", SignPsbt(payment).ToBytes());
         await account.UntilAsync("displaced", Unknown);
@@ -195,7 +195,7 @@ public sealed class BitcoinPaymentTests(WalletSite site) : WalletTests(site)
                 .Value;
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task An_own_key_is_given_its_origin_later_and_its_PSBTs_then_name_the_master_key()
     {
         using var own = new TestWallet(8, coin: 1);
@@ -235,7 +235,7 @@ public sealed class BitcoinPaymentTests(WalletSite site) : WalletTests(site)
     {
         var account = await OpenAsync(opening => opening with { Path = "m/84'/1'/3'" }, coins: 1);
         var coin = new TransactionOutput(10_000_000, BitcoinAddress.Parse(account.Status.Address).Value.Script.Bytes);
-        await Site.Faucet.MineTransactionsAsync(Enumerable.Repeat(new[] { coin, BitcoinFaucet.Padding(90_000) }, 7));
+        await Site.Bitcoin.Faucet.MineTransactionsAsync(Enumerable.Repeat(new[] { coin, BitcoinFaucet.Padding(90_000) }, 7));
 
         var sweep = await account.PayAsync(account.Order("all", PaymentOrder.All), Sent);
         Assert.Contains(sweep.Warnings, warning => warning.Contains("leaves 0.2 BTC in 2 of the coins", StringComparison.Ordinal));
@@ -243,7 +243,7 @@ public sealed class BitcoinPaymentTests(WalletSite site) : WalletTests(site)
         await account.UntilAsync("all", Cancelled);
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task A_payment_says_that_fees_have_risen_and_is_cancelled_after_a_speed_up_to_its_ceiling()
     {
         var account = await OpenAsync(opening => opening with { Path = "m/84'/1'/4'" }, coins: 1);
@@ -259,11 +259,11 @@ public sealed class BitcoinPaymentTests(WalletSite site) : WalletTests(site)
         await account.UntilAsync("late", Cancelled);
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task A_node_that_lacks_a_final_payments_block_gets_no_order_for_its_coins()
     {
         var account = await OpenAsync(opening => opening with { Path = "m/84'/1'/5'" }, coins: 1);
-        var height = (await Site.Bitcoin.CallAsync("", "getblockcount")).GetInt64();
+        var height = (await Site.Bitcoin.CallAsync("getblockcount")).GetInt64();
         await PayAndStillListItsCoinAsync(account, "january");
         Site.BitcoinNode.Lie("getblockcount", _ => height);
         Site.BitcoinNode.On("getblockhash", call =>
@@ -274,7 +274,7 @@ public sealed class BitcoinPaymentTests(WalletSite site) : WalletTests(site)
         Assert.Contains("wallet repair", refusal?.Detail, StringComparison.Ordinal);
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task A_second_payment_with_the_very_transaction_of_the_first_is_not_called_paid()
     {
         var account = await OpenAsync(opening => opening with { Path = "m/84'/1'/6'" }, coins: 1);
@@ -302,14 +302,14 @@ public sealed class BitcoinPaymentTests(WalletSite site) : WalletTests(site)
         await account.SubmitAsync("displaced", Sign(own, await account.SendAsync("displaced", "0.25")));
         await account.UntilAsync("displaced", Sent);
 
-        await Site.Bitcoin.CallAsync("", "generateblock", "raw(53)", new JsonArray(Convert.ToHexString(rival)));
+        await Site.Bitcoin.CallAsync("generateblock", "raw(53)", new JsonArray(Convert.ToHexString(rival)));
         await account.UntilItSaysAsync("displaced", "coins are spent");
         Assert.Equal(RefusalCode.WalletConflict, (await account.CancelAsync("displaced", new() { GiveUp = true })).Refusal?.Code);
         await account.UntilAsync("displaced", Unknown);
         Assert.Equal(Dropped, (await account.CancelAsync("displaced", new() { GiveUp = true })).Value.State);
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task A_nodes_wallet_that_counts_too_many_confirmations_ends_no_payment()
     {
         var account = await OpenAsync(opening => opening with { Path = "m/84'/1'/172'" }, coins: 1);
@@ -320,12 +320,12 @@ public sealed class BitcoinPaymentTests(WalletSite site) : WalletTests(site)
                 known["confirmations"] = 100;
             return known;
         });
-        await Site.Faucet.MineAsync();
+        await Site.Bitcoin.MineAsync();
         Assert.Equal(Included, (await account.UntilAsync("early", payment => payment.State != Sent)).State);
         await account.UntilAsync("early", Final);
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task A_payment_whose_coin_has_lost_its_block_waits_for_it_and_is_not_given_up()
     {
         using var own = new TestWallet(173, coin: 1);
@@ -334,18 +334,18 @@ public sealed class BitcoinPaymentTests(WalletSite site) : WalletTests(site)
             coins: 1
         );
         var maker = Sign(own, (await Site.Wallet.PreviewAsync(account.Name, account.Order("outside", "0.1"), Cancellation)).Value);
-        var block = await Site.Bitcoin.CallAsync("", "generateblock", "raw(53)", new JsonArray(Convert.ToHexString(maker)));
+        var block = await Site.Bitcoin.CallAsync("generateblock", "raw(53)", new JsonArray(Convert.ToHexString(maker)));
         await account.SubmitAsync("orphan", Sign(own, await account.SendAsync("orphan", "0.25")));
         await account.UntilAsync("orphan", Sent);
 
-        await Site.Bitcoin.CallAsync("", "invalidateblock", block.GetProperty("hash").GetString());
+        await Site.Bitcoin.CallAsync("invalidateblock", block.GetProperty("hash").GetString());
         Site.BitcoinNode.Fail("getmempoolentry", -5, "Transaction not in mempool");
         await account.UntilItSaysAsync("orphan", "has lost its block");
         Assert.Equal(RefusalCode.WalletConflict, (await account.CancelAsync("orphan", new() { GiveUp = true })).Refusal?.Code);
         await account.UntilAsync("orphan", Final);
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task No_order_spends_the_change_of_a_payment_that_is_too_cheap_for_the_pools()
     {
         var account = await OpenAsync(opening => opening with { Path = "m/84'/1'/174'" }, coins: 1);
@@ -380,7 +380,7 @@ public sealed class BitcoinPaymentTests(WalletSite site) : WalletTests(site)
     {
         Site.Bitcoin.Need();
         var account = await Site.OpenAsync(opening => change(opening with { Chain = "bitcoin:regtest", Path = null }));
-        await Site.Faucet.FundAsync(
+        await Site.Bitcoin.FundAsync(
             BitcoinAddress.Parse(account.Status.Address).Value.Script,
             [.. Enumerable.Repeat(BitcoinAmount.SatoshiPerBitcoin, coins)]
         );
@@ -390,7 +390,6 @@ public sealed class BitcoinPaymentTests(WalletSite site) : WalletTests(site)
     private async Task<decimal> ReceivedAsync(TestAccount account) =>
         (
             await Site.Bitcoin.CallAsync(
-                "",
                 "scantxoutset",
                 "start",
                 new JsonArray($"raw({Convert.ToHexString(BitcoinAddress.Parse(account.Payee).Value.Script.Bytes.Span)})")

@@ -6,6 +6,7 @@ using static VaultGrid.Client.PaymentStates;
 namespace VaultGrid.Grains.Tests.Wallets;
 
 /// <summary>Payments that end unsigned, and the approved ones behind them.</summary>
+[OnLoop]
 public sealed class GapTests(WalletSite site) : WalletTests(site)
 {
     [Theory]
@@ -40,7 +41,7 @@ public sealed class GapTests(WalletSite site) : WalletTests(site)
         var first = (await account.TryAsync(Order(account, "first"))).Value;
         await account.PayAsync(account.Order("signed"), Signed);
         var unasked = await account.SendAsync("unasked");
-        var last = (await account.TryAsync(Order(account, "last") with { Expires = DateTimeOffset.UtcNow.AddHours(1) })).Value;
+        var last = (await account.TryAsync(Order(account, "last") with { Expires = TestClock.Now.AddHours(1) })).Value;
 
         Assert.Null((await RequestAsync(first)).Gaps);
         Assert.Null((await RequestAsync(unasked)).Gaps);

@@ -3,6 +3,7 @@ using static VaultGrid.Client.PaymentStates;
 namespace VaultGrid.Grains.Tests.Wallets;
 
 /// <summary>Payments and batches with an approval whose certificate is revoked.</summary>
+[OnLoop]
 public sealed class LapsedApprovalPaymentTests(WalletSite site) : WalletTests(site)
 {
     [Theory]

@@ -13,7 +13,7 @@ public sealed class LostFinalityTests(WalletSite site) : WalletTests(site)
     {
         var account = await OpenAsync();
         var first = await account.PayAsync(account.Order("first", "1.5"), Final);
-        var closing = DateTimeOffset.UtcNow;
+        var closing = TestClock.Now;
         var closed = await account.StatementAsync(before: closing);
 
         Site.Node.Fail("eth_sendRawTransaction", -32000, "txpool is full");
@@ -45,7 +45,7 @@ public sealed class LostFinalityTests(WalletSite site) : WalletTests(site)
         Assert.Equal(told, events.Select(news => news.Type).Where(told.Contains));
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task A_lost_payment_is_sent_again_and_not_the_cancellation_that_came_too_late()
     {
         var account = await OpenAsync();
@@ -61,7 +61,7 @@ public sealed class LostFinalityTests(WalletSite site) : WalletTests(site)
         Assert.Equal((sent.Hash, "1"), ((await account.UntilAsync("raced", Final)).Hash, await account.ReceivedAsync()));
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task An_account_that_an_earlier_version_left_blocked_pays_again_once_its_lost_payment_is_given_up()
     {
         var account = await OpenAsync();
@@ -85,7 +85,7 @@ public sealed class LostFinalityTests(WalletSite site) : WalletTests(site)
         Assert.Equal((null, "2"), ((await account.RepairAsync()).Alarm, await account.ReceivedAsync()));
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task A_nonce_that_was_used_elsewhere_and_is_lost_before_a_final_payment_is_filled()
     {
         using var key = PrivateKey.Generate();
@@ -106,7 +106,7 @@ public sealed class LostFinalityTests(WalletSite site) : WalletTests(site)
         Assert.Equal((null, "1"), ((await account.RepairAsync()).Alarm, await account.ReceivedAsync()));
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task A_chain_that_ends_below_a_final_block_reopens_nothing_until_the_repair()
     {
         var account = await OpenAsync();
@@ -128,13 +128,13 @@ public sealed class LostFinalityTests(WalletSite site) : WalletTests(site)
     {
         Site.Bitcoin.Need();
         var account = await Site.OpenAsync(opening => opening with { Chain = "bitcoin:regtest", Path = "m/84'/1'/27'" });
-        await Site.Faucet.FundAsync(BitcoinAddress.Parse(account.Status.Address).Value.Script, [BitcoinAmount.SatoshiPerBitcoin]);
+        await Site.Bitcoin.FundAsync(BitcoinAddress.Parse(account.Status.Address).Value.Script, [BitcoinAmount.SatoshiPerBitcoin]);
         var paid = await account.PayAsync(account.Order("coins", "0.25"), Final);
 
-        var height = (await Site.Bitcoin.CallAsync("", "getblockcount")).GetInt64();
-        await Site.Bitcoin.CallAsync("", "invalidateblock", paid.Block!.Hash);
+        var height = (await Site.Bitcoin.CallAsync("getblockcount")).GetInt64();
+        await Site.Bitcoin.CallAsync("invalidateblock", paid.Block!.Hash);
         for (var block = paid.Block.Number; block <= height + 1; block++)
-            await Site.Bitcoin.CallAsync("", "generateblock", "raw(53)", new System.Text.Json.Nodes.JsonArray());
+            await Site.Bitcoin.CallAsync("generateblock", "raw(53)", new System.Text.Json.Nodes.JsonArray());
         await VaultSite.UntilAsync("the alarm is raised unasked", async () => await account.AlarmAsync() is not null);
         Assert.Equal("0", (await account.BalancesAsync())[0].Available);
 

@@ -7,11 +7,14 @@ namespace VaultGrid.Grains.Tests.Wallets;
 /// <remarks>
 /// A deposit address starts the watcher. On the shared site it would trace blocks of 1,024 payments, which takes anvil minutes.
 /// </remarks>
-public sealed class MovedAccountTests(WalletSite site) : IClassFixture<WalletSite>
+[OnLoop]
+public sealed class MovedAccountTests(WalletSite site) : IClassFixture<WalletSite>, IAsyncDisposable
 {
     private const string Ether = "m/44'/60'/0'";
 
     private static CancellationToken Cancellation => VaultSite.Cancellation;
+
+    public ValueTask DisposeAsync() => site.RenewIfFailedAsync();
 
     [Fact]
     public async Task Old_and_new_account_take_each_nonce_of_their_address_once()
@@ -166,11 +169,11 @@ public sealed class MovedAccountTests(WalletSite site) : IClassFixture<WalletSit
         {
             KeyId = policy.KeyId,
             Holders = generated.Holders,
-            Devices = await DevicesAsync(generated.Holders.Nodes),
+            Devices = await site.Site.DevicesAsync(generated.Holders.Nodes),
             FirstPolicy = policy.Hash(),
             Account = ExtendedPublicKey.Parse(extended).Value,
             Path = path,
-            Source = new ImportSource.InGrid(oldKey, old.Hash(), [dealer], await DevicesAsync([dealer])),
+            Source = new ImportSource.InGrid(oldKey, old.Hash(), [dealer], await site.Site.DevicesAsync([dealer])),
             Id = generated.Id,
             Cluster = VaultSite.Cluster,
             Clusters = ClusterSet.Of(1, 2),
@@ -188,14 +191,6 @@ public sealed class MovedAccountTests(WalletSite site) : IClassFixture<WalletSit
             Algorithms = [SigningAlgorithm.EthereumTransaction, SigningAlgorithm.BitcoinTransaction],
         };
 
-    private async Task<NamedDevices> DevicesAsync(IEnumerable<NodeId> nodes)
-    {
-        var devices = new List<Hash256>();
-        foreach (var node in nodes)
-            devices.Add((await site.Site.Grid.GetNodeAsync(node, Cancellation)).Value.DeviceKey!.Value);
-        return NamedDevices.Of(devices);
-    }
-
     private async Task<TestAccount> OpenMovedAsync(Move move, string chain)
     {
         await site.Site.DoAsync(move.Request, move.Policy.ToUtf8());
@@ -203,7 +198,7 @@ public sealed class MovedAccountTests(WalletSite site) : IClassFixture<WalletSit
     }
 
     private async Task FundAsync(TestAccount account, int coins) =>
-        await site.Faucet.FundAsync(
+        await site.Bitcoin.FundAsync(
             BitcoinAddress.Parse(account.Status.Address).Value.Script,
             [.. Enumerable.Repeat(BitcoinAmount.SatoshiPerBitcoin, coins)]
         );

@@ -4,6 +4,7 @@ using static VaultGrid.Client.PaymentStates;
 namespace VaultGrid.Grains.Tests.Wallets;
 
 /// <summary>Orders that are repeated, and orders that meet a key's rules.</summary>
+[OnLoop]
 public sealed class OrderTests(WalletSite site) : WalletTests(site)
 {
     [Fact]

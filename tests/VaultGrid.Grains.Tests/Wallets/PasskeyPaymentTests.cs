@@ -5,6 +5,7 @@ using static VaultGrid.Client.PaymentStates;
 namespace VaultGrid.Grains.Tests.Wallets;
 
 /// <summary>Payments that passkeys approve, counted by real enclaves.</summary>
+[OnLoop]
 public sealed class PasskeyPaymentTests(WalletSite site) : WalletTests(site)
 {
     private const string Origin = "https://vault.example";

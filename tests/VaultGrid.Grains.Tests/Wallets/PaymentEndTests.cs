@@ -3,6 +3,7 @@ using static VaultGrid.Client.PaymentStates;
 namespace VaultGrid.Grains.Tests.Wallets;
 
 /// <summary>Each event that ends a payment has one meaning.</summary>
+[OnLoop]
 public sealed class PaymentEndTests(WalletSite site) : WalletTests(site)
 {
     [Fact]

@@ -4,6 +4,7 @@ using static VaultGrid.Client.EventTypes;
 namespace VaultGrid.Grains.Tests.Wallets;
 
 /// <summary>The events of payments, and their listing by state.</summary>
+[OnLoop]
 public sealed class PaymentEventTests(WalletSite site) : WalletTests(site)
 {
     [Fact]

@@ -8,7 +8,7 @@ namespace VaultGrid.Grains.Tests.Wallets;
 /// <summary>Whatever fails or lies, a payment is paid once or says that nobody knows.</summary>
 public sealed class PaymentFaultTests(WalletSite site) : WalletTests(site)
 {
-    [Fact]
+    [Fact, OnLoop]
     public async Task A_payment_whose_block_is_lost_goes_back_and_is_sent_again()
     {
         var account = await Site.OpenAsync();
@@ -24,7 +24,7 @@ public sealed class PaymentFaultTests(WalletSite site) : WalletTests(site)
         Assert.Equal((included.Hash, "1"), (paid.Hash, await account.ReceivedAsync()));
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task What_was_signed_while_the_node_was_down_is_sent_by_the_next_silo_unasked()
     {
         var account = await Site.OpenAsync();
@@ -40,7 +40,7 @@ public sealed class PaymentFaultTests(WalletSite site) : WalletTests(site)
         Assert.Equal((signed.Hash, "1"), ((await account.UntilAsync("patient", Final)).Hash, await account.ReceivedAsync()));
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task A_node_that_takes_it_and_never_answers_gets_it_paid_once()
     {
         var account = await Site.OpenAsync();
@@ -71,7 +71,7 @@ public sealed class PaymentFaultTests(WalletSite site) : WalletTests(site)
         Assert.Equal("2", await account.ReceivedAsync());
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task A_node_that_lies_about_the_fee_gets_nothing_ordered()
     {
         var account = await Site.OpenAsync();
@@ -85,7 +85,7 @@ public sealed class PaymentFaultTests(WalletSite site) : WalletTests(site)
         Assert.Equal(RefusalCode.ChainFee, (await account.TryAsync(account.Order("dear"))).Code());
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task Without_its_receipt_a_payment_is_unknown_and_never_failed()
     {
         var account = await Site.OpenAsync();
@@ -96,7 +96,7 @@ public sealed class PaymentFaultTests(WalletSite site) : WalletTests(site)
         await account.UntilAsync("hidden", Final);
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task A_nonce_that_was_used_elsewhere_is_never_exchanged_for_another()
     {
         using var key = PrivateKey.Generate();
@@ -113,7 +113,7 @@ public sealed class PaymentFaultTests(WalletSite site) : WalletTests(site)
         Assert.Equal("2", await account.ReceivedAsync());
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task A_payment_that_an_enclave_may_have_signed_does_not_give_its_id_back()
     {
         var account = await Site.OpenAsync();
@@ -141,7 +141,7 @@ public sealed class PaymentFaultTests(WalletSite site) : WalletTests(site)
         Assert.True(await account.SendAsync("doubted") is { State: Dropped, Abandoned: true });
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task What_its_signer_has_sent_past_the_wallet_is_neither_cancelled_nor_left_to_expire()
     {
         using var key = PrivateKey.Generate();
@@ -171,7 +171,7 @@ public sealed class PaymentFaultTests(WalletSite site) : WalletTests(site)
         Assert.Equal("1", await account.ReceivedAsync());
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task A_refusal_in_unknown_words_is_quoted()
     {
         var account = await Site.OpenAsync();
@@ -182,7 +182,7 @@ public sealed class PaymentFaultTests(WalletSite site) : WalletTests(site)
         await account.UntilAsync("denied", Final);
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task Nothing_is_sent_before_it_is_stored_and_any_write_may_be_lost()
     {
         var account = await Site.OpenAsync();
@@ -203,7 +203,7 @@ public sealed class PaymentFaultTests(WalletSite site) : WalletTests(site)
         Assert.Equal("1", await account.ReceivedAsync());
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task Two_activations_of_an_account_hand_out_each_nonce_and_each_id_once()
     {
         var account = await Site.OpenAsync();
@@ -241,7 +241,7 @@ public sealed class PaymentFaultTests(WalletSite site) : WalletTests(site)
         var ledger = new AccountLedger(
             store,
             (await store.FindAccountAsync(account.Name, Cancellation))!,
-            TimeProvider.System,
+            TestClock.Current,
             Site.UnlistedMoves
         );
         var chain = silo.Service<WalletChains>().Find("local").Value;

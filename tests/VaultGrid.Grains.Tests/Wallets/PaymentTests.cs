@@ -3,7 +3,7 @@ using static VaultGrid.Client.PaymentStates;
 
 namespace VaultGrid.Grains.Tests.Wallets;
 
-/// <summary>Payments on a real EVM node that behaves.</summary>
+/// <summary>Payments on an EVM node that behaves.</summary>
 public sealed class PaymentTests(WalletSite site) : WalletTests(site)
 {
     [Fact]
@@ -35,7 +35,7 @@ public sealed class PaymentTests(WalletSite site) : WalletTests(site)
         Assert.Equal("6", await account.ReceivedAsync());
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task A_refused_order_takes_neither_its_id_nor_a_nonce()
     {
         var account = await Site.OpenAsync();
@@ -52,7 +52,7 @@ public sealed class PaymentTests(WalletSite site) : WalletTests(site)
             (good with { Purpose = "a\u202eb" }, RefusalCode.InputMalformed),
             (good with { Id = "a b" }, RefusalCode.InputMalformed),
             (good with { FeeCeiling = "0.000000001" }, RefusalCode.ChainFee),
-            (good with { Expires = DateTimeOffset.UtcNow.AddDays(8) }, RefusalCode.RequestExpiryTooFar),
+            (good with { Expires = TestClock.Now.AddDays(8) }, RefusalCode.RequestExpiryTooFar),
             (good with { To = Site.Usdc.Contract.ToString()!, Data = new byte[4] }, RefusalCode.ChainReverted),
             (good with { Amount = PaymentOrder.All }, RefusalCode.WalletConflict),
         ];
@@ -67,7 +67,7 @@ public sealed class PaymentTests(WalletSite site) : WalletTests(site)
         Assert.Equal(0, (await account.PayAsync(good, Final)).Nonce);
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task What_is_approved_out_of_order_is_sent_in_order()
     {
         var account = await Site.OpenAsync();
@@ -80,7 +80,7 @@ public sealed class PaymentTests(WalletSite site) : WalletTests(site)
         Assert.Equal("2", await account.ReceivedAsync());
     }
 
-    [Theory]
+    [Theory, OnLoop]
     [InlineData(false)]
     [InlineData(true)]
     public async Task The_nonce_of_what_is_never_approved_goes_to_the_next_payment_or_to_a_transfer_of_nothing(bool hasNext)
@@ -100,12 +100,12 @@ public sealed class PaymentTests(WalletSite site) : WalletTests(site)
         Assert.Equal(hasNext ? "2" : "1", await account.ReceivedAsync());
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task What_nobody_approves_in_time_is_dropped()
     {
         var account = await Site.OpenAsync();
         await VaultSite.UntilAsync("an order that arrives in time", async () =>
-            (await account.TryAsync(account.Order("late") with { Expires = DateTimeOffset.UtcNow.AddSeconds(1.5) })).Refusal is null
+            (await account.TryAsync(account.Order("late") with { Expires = TestClock.Now.AddSeconds(1.5) })).Refusal is null
         );
         Assert.Contains("expired", (await account.UntilAsync("late", Dropped)).Detail, StringComparison.Ordinal);
         Assert.Equal("10", (await account.BalancesAsync())[0].Available);
@@ -135,7 +135,7 @@ public sealed class PaymentTests(WalletSite site) : WalletTests(site)
         Assert.Equal("1", await account.ReceivedAsync());
     }
 
-    [Theory]
+    [Theory, OnLoop]
     [InlineData(Cancelled, "0")]
     [InlineData(Final, "1")]
     public async Task Of_a_payment_and_its_cancellation_the_chain_takes_one(string end, string received)
@@ -181,7 +181,7 @@ public sealed class PaymentTests(WalletSite site) : WalletTests(site)
         Assert.Contains(why, ended.Detail, StringComparison.Ordinal);
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task A_users_own_key_signs_what_the_wallet_built_and_nothing_else_is_taken()
     {
         using PrivateKey key = PrivateKey.Generate(),
@@ -204,11 +204,11 @@ public sealed class PaymentTests(WalletSite site) : WalletTests(site)
         Assert.Equal("1", await account.ReceivedAsync());
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task A_key_of_two_clusters_pays_and_speeds_up_alike() =>
         await PayAndSpeedUpAsync((await Site.Site.DealAsync(2, "dealt", Site.Policy("dealt", mark: ""))).KeyId);
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task A_key_that_four_nodes_share_pays_and_speeds_up_alike()
     {
         var policy = Site.Policy("ecdsa", mark: "");
@@ -217,7 +217,7 @@ public sealed class PaymentTests(WalletSite site) : WalletTests(site)
         await PayAndSpeedUpAsync(policy.KeyId);
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task Orders_ask_no_holder_of_a_shared_key_so_a_hung_one_delays_none()
     {
         const int Orders = 8;

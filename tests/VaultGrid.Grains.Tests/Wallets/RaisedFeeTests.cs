@@ -44,7 +44,7 @@ public sealed class RaisedFeeTests(WalletSite site) : WalletTests(site)
         await left.UntilAsync("left", Final);
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task At_the_lowest_estimate_a_default_ceiling_has_room_as_far_as_the_rules_allow()
     {
         Site.Bitcoin.Need();
@@ -58,7 +58,7 @@ public sealed class RaisedFeeTests(WalletSite site) : WalletTests(site)
         var policy = Site.Policy("quiet-hour", rules: rules.Value);
         await Site.MakeKeyAsync(policy);
         var account = await Site.OpenAsync(opening => opening with { Chain = "regtest", KeyId = policy.KeyId, Path = "m/84'/1'/0'" });
-        await Site.Faucet.FundAsync(BitcoinAddress.Parse(account.Status.Address).Value.Script, BitcoinAmount.SatoshiPerBitcoin);
+        await Site.Bitcoin.FundAsync(BitcoinAddress.Parse(account.Status.Address).Value.Script, BitcoinAmount.SatoshiPerBitcoin);
         await VaultSite.UntilAsync("the node has searched the chain", async () =>
             await Site.Wallet.GetBalancesAsync(account.Name, Cancellation) is { Refusal: null, Value.Items: [{ Available: "1" }] }
         );
@@ -75,12 +75,12 @@ public sealed class RaisedFeeTests(WalletSite site) : WalletTests(site)
         }
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task Bitcoin_fee_is_raised_from_the_change()
     {
         Site.Bitcoin.Need();
         var account = await Site.OpenAsync(opening => opening with { Chain = "regtest", Path = "m/84'/1'/77'" });
-        await Site.Faucet.FundAsync(BitcoinAddress.Parse(account.Status.Address).Value.Script, BitcoinAmount.SatoshiPerBitcoin);
+        await Site.Bitcoin.FundAsync(BitcoinAddress.Parse(account.Status.Address).Value.Script, BitcoinAmount.SatoshiPerBitcoin);
         await VaultSite.UntilAsync("the node has searched the chain", async () =>
             await Site.Wallet.GetBalancesAsync(account.Name, Cancellation) is { Refusal: null, Value.Items: [{ Available: "1" }] }
         );
@@ -90,7 +90,7 @@ public sealed class RaisedFeeTests(WalletSite site) : WalletTests(site)
         var miner = $"raw({Convert.ToHexStringLower(BitcoinFaucet.Stranger.Bytes.Span)})";
         await VaultSite.UntilAsync("its fee is raised", async () =>
         {
-            await Site.Bitcoin.CallAsync("", "generateblock", miner, new JsonArray());
+            await Site.Bitcoin.CallAsync("generateblock", miner, new JsonArray());
             return await account.GetAsync("raised") is { State: Sent, Transactions: [_, { Hash: not null }] };
         });
 

@@ -6,7 +6,7 @@ using static VaultGrid.Client.ReconciliationStates;
 
 namespace VaultGrid.Grains.Tests.Wallets;
 
-/// <summary>The books of accounts against real chains, and deposits in statements.</summary>
+/// <summary>The books of accounts against their chains, and deposits in statements.</summary>
 public sealed class ReconciliationTests(WalletSite site) : DepositTests(site)
 {
     private const ulong Ether = EtherAmount.WeiPerEther;
@@ -33,7 +33,7 @@ public sealed class ReconciliationTests(WalletSite site) : DepositTests(site)
         Assert.Equal([0, 8, 0, 1.5m, 0, 0, 6.5m], Figures(finished, "USDC"));
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task The_fee_of_a_filled_gap_is_in_the_books()
     {
         var (account, _) = await OpenAsync();
@@ -50,7 +50,7 @@ public sealed class ReconciliationTests(WalletSite site) : DepositTests(site)
         Assert.Equal([10, 0, 0, 1, fees, 0, 9 - fees], Figures(await ReconcileAsync(account), "ETH"));
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task A_use_of_the_key_outside_the_wallet_is_booked_once_and_raises_the_alarm()
     {
         var (account, alice) = await OpenAsync();
@@ -86,7 +86,7 @@ public sealed class ReconciliationTests(WalletSite site) : DepositTests(site)
         Assert.DoesNotContain(open, one => one.Account == account.Name);
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task Without_the_final_state_it_reads_the_newest_block_and_again_when_that_is_replaced()
     {
         var (account, alice) = await OpenAsync();
@@ -107,7 +107,7 @@ public sealed class ReconciliationTests(WalletSite site) : DepositTests(site)
         Assert.Equal([10, 0, 0, 0, 0, 0, 10], Figures(finished, "ETH"));
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task It_waits_for_a_payment_whose_receipt_the_wallet_has_not_seen()
     {
         var (account, _) = await OpenAsync();
@@ -124,7 +124,7 @@ public sealed class ReconciliationTests(WalletSite site) : DepositTests(site)
         Assert.Equal((Balanced, "1"), (finished.State, finished.Assets[0].Paid));
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task A_token_that_fails_is_compared_in_the_next_period()
     {
         var (account, alice) = await OpenAsync();
@@ -148,19 +148,19 @@ public sealed class ReconciliationTests(WalletSite site) : DepositTests(site)
     {
         Site.Bitcoin.Need();
         var account = await Site.OpenAsync(opening => opening with { Chain = "regtest", Path = "m/84'/1'/61'" });
-        await Site.Faucet.FundAsync(BitcoinAddress.Parse(account.Status.Address).Value.Script, 100_000_000);
+        await Site.Bitcoin.FundAsync(BitcoinAddress.Parse(account.Status.Address).Value.Script, 100_000_000);
         await AddressAsync(await Site.OpenAsync(opening => opening with { Chain = "regtest", Path = "m/84'/1'/62'" }), "other");
         await SettleAsync(account);
         var alice = await AddressAsync(account, "alice");
         await ReconcileAsync(account);
 
-        await Site.Faucet.FundAsync(BitcoinAddress.Parse(alice.Address).Value.Script, 50_000_000);
+        await Site.Bitcoin.FundAsync(BitcoinAddress.Parse(alice.Address).Value.Script, 50_000_000);
         var fee = Number((await account.PayAsync(account.Order("out", "0.25"), PaymentStates.Final)).Fee!);
 
         Assert.Equal([1, 0.5m, 0, 0.25m, fee, 0, 1.25m - fee], Figures(await ReconcileAsync(account), "BTC"));
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task An_account_that_is_not_watched_is_refused()
     {
         var refusal = (await Site.Wallet.ReconcileAsync((await Site.OpenAsync()).Name, Cancellation)).Refusal;
@@ -168,7 +168,7 @@ public sealed class ReconciliationTests(WalletSite site) : DepositTests(site)
         Assert.Equal(RefusalCode.ResourceUnknown, (await Site.Wallet.ReconcileAsync("nobody", Cancellation)).Refusal?.Code);
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task A_statement_lists_final_deposits_after_the_payments_with_references_as_text()
     {
         var account = await Site.OpenAsync();
@@ -186,7 +186,7 @@ public sealed class ReconciliationTests(WalletSite site) : DepositTests(site)
             [("final", "", "0", "0"), ("final", "", "0", "7"), ("deposit", "'0012e3", "0", "1.5")],
             (await account.StatementAsync()).Select(line => (line["state"], line["payee"], line["paid"], line["received"]))
         );
-        Assert.Empty(await account.StatementAsync(since: TimeProvider.System.GetUtcNow().AddHours(1)));
+        Assert.Empty(await account.StatementAsync(since: TestClock.Now.AddHours(1)));
     }
 
     private static decimal Number(string text) => decimal.Parse(text, CultureInfo.InvariantCulture);

@@ -3,6 +3,7 @@ using static VaultGrid.Client.PaymentStates;
 namespace VaultGrid.Grains.Tests.Wallets;
 
 /// <summary>What becomes of payments whose requests are rejected.</summary>
+[OnLoop]
 public sealed class RejectedPaymentTests(WalletSite site) : WalletTests(site)
 {
     [Fact]

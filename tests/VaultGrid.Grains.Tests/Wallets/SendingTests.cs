@@ -6,6 +6,7 @@ using static VaultGrid.Client.PaymentStates;
 namespace VaultGrid.Grains.Tests.Wallets;
 
 /// <summary>What many payments of one account cost its chain's nodes.</summary>
+[OnLoop]
 public sealed class SendingTests(WalletSite site) : WalletTests(site)
 {
     private const string Send = "eth_sendRawTransaction";

@@ -4,6 +4,7 @@ using static VaultGrid.Client.PaymentStates;
 namespace VaultGrid.Grains.Tests.Wallets;
 
 /// <summary>One address under several accounts.</summary>
+[OnLoop]
 public sealed class SharedAddressTests(WalletSite site) : WalletTests(site)
 {
     private const string Other = "client/other";

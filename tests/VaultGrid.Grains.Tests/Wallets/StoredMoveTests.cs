@@ -3,6 +3,7 @@ using VaultGrid.Grains.Wallets;
 namespace VaultGrid.Grains.Tests.Wallets;
 
 /// <summary>The moves that earlier releases stored with a payment.</summary>
+[OnLoop]
 public sealed class StoredMoveTests(WalletSite site) : WalletTests(site)
 {
     [Fact]

@@ -21,6 +21,16 @@ internal static class TestBatches
     /// <summary>Waits until every payout has a state.</summary>
     public static async Task<BatchStatus> UntilAsync(this WalletSite site, BatchStatus batch, string state)
     {
+        // The SDK's wait pauses in real time, in which the loop's clock would race ahead.
+        if (LoopLease.World is not null)
+        {
+            await VaultSite.UntilAsync($"all payouts are {state}", async () =>
+            {
+                batch = (await site.Wallet.GetBatchAsync(batch.Account, batch.Id, VaultSite.Cancellation)).Value;
+                return batch.Payouts.All(payout => payout.State == state);
+            });
+        }
+
         using var timeout = new CancellationTokenSource(TestAccount.Patience);
         batch = (await site.Wallet.WaitAsync(batch, state, progress: null, timeout.Token)).Value;
         Assert.All(batch.Payouts, payout => Assert.Equal(state, payout.State));

@@ -6,6 +6,7 @@ using static VaultGrid.Client.PaymentStates;
 namespace VaultGrid.Grains.Tests.Wallets;
 
 /// <summary>A payment that waits says for what, has a way out, and costs no calls of its own.</summary>
+[OnLoop]
 public sealed class WaitingTests(WalletSite site) : WalletTests(site)
 {
     private const string Count = "eth_getTransactionCount";

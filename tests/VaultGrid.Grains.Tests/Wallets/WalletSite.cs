@@ -1,18 +1,16 @@
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using VaultGrid.Chain;
-using VaultGrid.Crypto.Bitcoin;
 using VaultGrid.Crypto.Ethereum;
 using VaultGrid.Grains.Tests.SharedKeys;
 using VaultGrid.Grains.Wallets;
-using VaultGrid.LocalGrid;
 using VaultGrid.Model.Rules;
 using VaultGrid.Silo.Wallets;
 
 namespace VaultGrid.Grains.Tests.Wallets;
 
 /// <summary>
-/// One silo with anvil and a Bitcoin node, each behind a proxy that can fail and lie. Its tests take turns, each with accounts of its own.
+/// One silo with an EVM and a Bitcoin node, each behind a proxy that can fail and lie. Its tests take turns, each with accounts of its own.
 /// </summary>
 [CollectionDefinition]
 public sealed class WalletTurns : ICollectionFixture<WalletSite>;
@@ -20,22 +18,17 @@ public sealed class WalletTurns : ICollectionFixture<WalletSite>;
 /// <inheritdoc cref="WalletTurns"/>
 public sealed class WalletSite : IAsyncLifetime
 {
-    private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(100);
-
-    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("vg-wallet-");
     private int _accounts;
 
-    public LocalChain Chain { get; private set; } = null!;
+    public SiteEvm Chain { get; } = new();
 
-    public NodeProxy Node { get; private set; } = null!;
+    public NodeProxy Node => Chain.Proxy;
 
-    public BitcoinFaucet Faucet { get; } = new();
+    public SiteBitcoin Bitcoin { get; } = new();
 
-    public RegtestNode Bitcoin => Faucet.Node;
+    public NodeProxy BitcoinNode => Bitcoin.Proxy;
 
-    public NodeProxy BitcoinNode { get; private set; } = null!;
-
-    public Asset Usdc { get; private set; } = null!;
+    public Asset Usdc => Chain.Usdc;
 
     public IWallet Wallet => Site.Grid.Wallet;
 
@@ -44,7 +37,7 @@ public sealed class WalletSite : IAsyncLifetime
 
     internal VaultSite Site { get; private set; } = null!;
 
-    internal LostMessages Way { get; } = new();
+    internal LostMessages Way { get; private set; } = null!;
 
     internal UnlistedMoves UnlistedMoves { get; } = new();
 
@@ -52,41 +45,19 @@ public sealed class WalletSite : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
+        using var loop = new LoopLease();
         await Bitcoin.InitializeAsync();
-        Chain = await LocalChain.StartAsync(_folder.FullName);
-        (Node, BitcoinNode, Usdc) = (
-            await NodeProxy.StartAsync(Chain.Url),
-            await NodeProxy.StartAsync(Bitcoin.Url),
-            await Chain.DeployTokenAsync("USDC", 6)
-        );
-        var evm = new ChainSettings
-        {
-            ChainId = Chain.ChainId,
-            Nodes = [new() { Url = Node.Url }],
-            Retries = 0,
-            PollInterval = Poll,
-            ReconcileEvery = TimeSpan.Zero,
-            Timeout = TestAccount.Patience,
-        };
+        await Chain.InitializeAsync();
+        var evm = Chain.Settings();
         evm.Tokens["USDC"] = new TokenSettings { Address = Usdc.Contract!.Value.ToString(), Decimals = 6 };
-        var bitcoin = new ChainSettings
-        {
-            Network = BitcoinNetwork.Regtest,
-            Nodes = [new() { Url = BitcoinNode.Url, CredentialsFile = Bitcoin.CookieFile }],
-            Addresses = 8,
-            Confirmations = 2,
-            FallbackFeeRate = 20,
-            Retries = 0,
-            PollInterval = Poll,
-            ReconcileEvery = TimeSpan.Zero,
-            Timeout = TestAccount.Patience,
-        };
+        Way = new();
         Site = await VaultSite.StartClustersAsync(
             2,
             Nodes,
             services =>
             {
                 Way.Attach(services);
+                ProxyHandler.Attach(services, Node, BitcoinNode);
                 AccountTimers.Attach(services);
                 services
                     .AddSingleton<ILoggerProvider>(UnlistedMoves)
@@ -95,19 +66,15 @@ public sealed class WalletSite : IAsyncLifetime
                         ActivatorUtilities.CreateInstance<WalletStore>(provider, provider.GetRequiredService<FailingTables>())
                     );
             },
-            [
-                .. ChainConfiguration
-                    .Of("local", evm)
-                    .Concat(ChainConfiguration.Of("regtest", bitcoin))
-                    .Select(setting => (setting.Key, setting.Value)),
-            ]
+            [.. SiteDefaults.Patient, .. evm.Named("local"), .. Bitcoin.Settings().Named("regtest")]
         );
         await MakeKeyAsync(Policy("treasury"));
     }
 
-    /// <summary>Honest nodes, and a block for each transaction.</summary>
+    /// <summary>Honest nodes, a block for each transaction, and requests that are dated from now.</summary>
     public Task ResetAsync()
     {
+        Site.Admins.Now = TestClock.Now;
         Way.Holds = null;
         Node.Reset();
         BitcoinNode.Reset();
@@ -157,9 +124,8 @@ public sealed class WalletSite : IAsyncLifetime
 
     public async ValueTask DisposeAsync()
     {
-        foreach (var part in new IAsyncDisposable?[] { Node, BitcoinNode, Faucet, Chain, Site }.OfType<IAsyncDisposable>())
+        foreach (var part in new IAsyncDisposable?[] { Bitcoin, Chain, Site }.OfType<IAsyncDisposable>())
             await part.DisposeAsync();
-        _folder.Delete(recursive: true);
         Assert.Equal("", UnlistedMoves.Take());
     }
 }

@@ -13,13 +13,13 @@ public abstract class WalletTests(WalletSite site) : IAsyncLifetime
 
     public async ValueTask InitializeAsync() => await site.ResetAsync();
 
-    public ValueTask DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
+        await site.RenewIfFailedAsync();
         site.Tables.IsDown = site.Tables.IsFlaky = false;
         site.Site.Service<AccountTimers>().EndAll();
         GC.SuppressFinalize(this);
         Assert.Equal("", site.UnlistedMoves.Take());
-        return default;
     }
 
     private protected static byte[] Sign(PrivateKey key, PaymentStatus payment)

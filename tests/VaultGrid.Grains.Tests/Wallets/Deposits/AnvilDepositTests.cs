@@ -7,7 +7,7 @@ using VaultGrid.Grains.Wallets;
 
 namespace VaultGrid.Grains.Tests.Wallets;
 
-/// <summary>How tests pay an address on anvil, and what they have its node lack.</summary>
+/// <summary>How tests pay an address on anvil or its stand-in, and what they have its node lack.</summary>
 public abstract class AnvilDepositTests(WalletSite site) : DepositTests(site)
 {
     protected const ulong Ether = EtherAmount.WeiPerEther;
@@ -113,7 +113,7 @@ public abstract class AnvilDepositTests(WalletSite site) : DepositTests(site)
         Site.Node.On("eth_getBlockByNumber", async call =>
         {
             if ((bool)call.Parameters[1]! && isHeld(Convert.ToInt64((string)call.Parameters[0]!, 16)))
-                await opening.Task.WaitAsync(TestAccount.Patience);
+                await opening.Task.WaitAsync(TestAccount.Patience, TestClock.Current);
             await call.PassAsync();
         });
         return opening;

@@ -6,6 +6,7 @@ using static VaultGrid.Client.DepositStates;
 namespace VaultGrid.Grains.Tests.Wallets;
 
 /// <summary>No coin is credited that an address's balance doesn't show, and what it shows can be credited.</summary>
+[OnLoop]
 public sealed class BalanceDepositTests(WalletSite site) : AnvilDepositTests(site)
 {
     [Theory, InlineData(true), InlineData(false)]

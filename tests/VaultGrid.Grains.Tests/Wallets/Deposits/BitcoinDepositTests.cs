@@ -4,7 +4,7 @@ using static VaultGrid.Client.DepositStates;
 
 namespace VaultGrid.Grains.Tests.Wallets;
 
-/// <summary>Deposits on a real node, from its blocks alone.</summary>
+/// <summary>Deposits on Bitcoin, from a node's blocks alone.</summary>
 public sealed class BitcoinDepositTests(WalletSite site) : DepositTests(site)
 {
     private const ulong Bitcoin = BitcoinAmount.SatoshiPerBitcoin;
@@ -17,7 +17,7 @@ public sealed class BitcoinDepositTests(WalletSite site) : DepositTests(site)
         var account = await OpenAsync(path);
         var alice = await AddressAsync(account, "alice");
 
-        await Site.Faucet.FundAsync(ScriptOf(alice.Address), Bitcoin / 2, Bitcoin / 2);
+        await Site.Bitcoin.FundAsync(ScriptOf(alice.Address), Bitcoin / 2, Bitcoin / 2);
         await UntilAsync(account, Seen, Seen);
         var deposits = await SettleAsync(account);
 
@@ -29,7 +29,7 @@ public sealed class BitcoinDepositTests(WalletSite site) : DepositTests(site)
         Assert.All(source.Inputs, input => Assert.Empty(input.Witness));
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task A_shared_key_gives_out_addresses_below_its_account()
     {
         Site.Bitcoin.Need();
@@ -45,12 +45,12 @@ public sealed class BitcoinDepositTests(WalletSite site) : DepositTests(site)
         Assert.Equal(($"m/86/1/0/0/{index}", LockingScript.P2tr(key)), (alice.Path, ScriptOf(alice.Address)));
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task Change_is_no_deposit_even_of_coins_from_before_the_watch()
     {
         var account = await OpenAsync("m/84'/1'/2'");
-        await Site.Faucet.FundAsync(ScriptOf(account.Status.Address), Bitcoin);
-        await Site.Faucet.MineAsync(1);
+        await Site.Bitcoin.FundAsync(ScriptOf(account.Status.Address), Bitcoin);
+        await Site.Bitcoin.MineAsync(1);
         await AddressAsync(await OpenAsync("m/84'/1'/3'"), "keeps-the-watcher-running");
         await SettleAsync(account);
         Assert.Null((await Site.Wallet.WatchAsync(account.Name, new WatchOrder(), Cancellation)).Refusal);
@@ -66,24 +66,24 @@ public sealed class BitcoinDepositTests(WalletSite site) : DepositTests(site)
         Assert.Equal(balance * Bitcoin, await NetAsync(account));
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task A_lost_block_takes_back_its_deposit_and_its_spend()
     {
         var account = await OpenAsync("m/84'/1'/4'");
         var alice = await AddressAsync(account, "alice");
-        await Site.Faucet.FundAsync(ScriptOf(account.Status.Address), Bitcoin);
+        await Site.Bitcoin.FundAsync(ScriptOf(account.Status.Address), Bitcoin);
         await SettleAsync(account);
         await account.PayAsync(account.Order("to-alice", "0.25") with { To = alice.Address }, PaymentStates.Sent);
-        await Site.Faucet.MineAsync(1);
+        await Site.Bitcoin.MineAsync(1);
         var seen = (await UntilAsync(account, Final, Seen))[1];
 
-        await Site.Bitcoin.CallAsync("", "invalidateblock", seen.BlockHash);
-        await Site.Bitcoin.CallAsync("", "generateblock", "raw(53)", new JsonArray());
+        await Site.Bitcoin.CallAsync("invalidateblock", seen.BlockHash);
+        await Site.Bitcoin.CallAsync("generateblock", "raw(53)", new JsonArray());
         await UntilAsync(account, Final, Lost);
         Assert.Equal(Bitcoin, await NetAsync(account));
         Assert.Null((await Store.ListMovementsAsync(account.Name, 0, ulong.MaxValue, Cancellation))[0].SpentIn);
 
-        await Site.Faucet.MineAsync(1);
+        await Site.Bitcoin.MineAsync(1);
         var again = (await SettleAsync(account))[1];
         Assert.Equal((seen.Id, Final, seen.Block + 1), (again.Id, again.State, again.Block));
     }
@@ -95,13 +95,13 @@ public sealed class BitcoinDepositTests(WalletSite site) : DepositTests(site)
         var miner = await AddressAsync(account, "miner");
 
         await Site.Bitcoin.MineAsync(1, ScriptOf(miner.Address).Bytes);
-        await Site.Faucet.MineAsync(99);
+        await Site.Bitcoin.MineAsync(99);
         Assert.Equal(Seen, Assert.Single(await SettleAsync(account)).State);
 
         Assert.Equal(Final, Assert.Single(await SettleAsync(account)).State);
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task A_block_with_an_altered_amount_is_not_believed()
     {
         var account = await OpenAsync("m/84'/1'/6'");
@@ -111,7 +111,7 @@ public sealed class BitcoinDepositTests(WalletSite site) : DepositTests(site)
             block is JsonValue hex ? ((string)hex!).Replace($"0016{script}", $"0116{script}", StringComparison.Ordinal) : block
         );
 
-        await Site.Faucet.FundAsync(ScriptOf(alice.Address), Bitcoin);
+        await Site.Bitcoin.FundAsync(ScriptOf(alice.Address), Bitcoin);
         await UntilWatchAsync(account, "it names the forgery", watch =>
             watch.Problem?.Contains("block's hash", StringComparison.Ordinal) is true
         );
@@ -128,10 +128,10 @@ public sealed class BitcoinDepositTests(WalletSite site) : DepositTests(site)
         await AddressAsync(account, "bob");
         var index = DepositPaths.IndexOf(account.Status.Address, "alice", attempt: 0);
         var script = LockingScript.P2wpkh(ExtendedPublicKey.Parse(account.Status.ExtendedPublicKey).Value.Derive(0, index).Value.PublicKey);
-        await Site.Faucet.FundAsync(script, Bitcoin);
-        var pruned = (await Site.Bitcoin.CallAsync("", "getblockcount")).GetInt64();
-        var hash = (await Site.Bitcoin.CallAsync("", "getbestblockhash")).GetString();
-        await Site.Faucet.FundAsync(script, 2 * Bitcoin);
+        await Site.Bitcoin.FundAsync(script, Bitcoin);
+        var pruned = (await Site.Bitcoin.CallAsync("getblockcount")).GetInt64();
+        var hash = (await Site.Bitcoin.CallAsync("getbestblockhash")).GetString();
+        await Site.Bitcoin.FundAsync(script, 2 * Bitcoin);
         Assert.Empty(await SettleAsync(account));
         await AddressAsync(account, "alice");
         Site.BitcoinNode.On("getblock", call =>

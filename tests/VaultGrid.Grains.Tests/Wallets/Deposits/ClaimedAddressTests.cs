@@ -4,6 +4,7 @@ using static VaultGrid.Client.EventTypes;
 namespace VaultGrid.Grains.Tests.Wallets;
 
 /// <summary>Anybody can open an account of any address as their own. Its deposits are listed, and have no events.</summary>
+[OnLoop]
 public sealed class ClaimedAddressTests(WalletSite site) : DepositTests(site)
 {
     [Theory, InlineData(true), InlineData(false)]

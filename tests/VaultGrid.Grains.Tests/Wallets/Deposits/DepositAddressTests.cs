@@ -3,6 +3,7 @@ using VaultGrid.Crypto.Ethereum;
 namespace VaultGrid.Grains.Tests.Wallets;
 
 /// <summary>Each customer has one address, and no address has two customers.</summary>
+[OnLoop]
 public sealed class DepositAddressTests(WalletSite site) : DepositTests(site)
 {
     [Fact]

@@ -22,7 +22,7 @@ public abstract class DepositTests(WalletSite site) : IAsyncLifetime
     public ValueTask DisposeAsync()
     {
         GC.SuppressFinalize(this);
-        return default;
+        return site.RenewIfFailedAsync();
     }
 
     protected static EthereumAddress Evm(DepositAddress address) => EthereumAddress.Parse(address.Address).Value;
@@ -63,9 +63,9 @@ public abstract class DepositTests(WalletSite site) : IAsyncLifetime
     {
         var isBitcoin = account.Status.ExtendedPublicKey is not null;
         var height = isBitcoin
-            ? (await site.Bitcoin.CallAsync("", "getblockcount")).GetInt64()
+            ? (await site.Bitcoin.CallAsync("getblockcount")).GetInt64()
             : (long)(await site.Chain.Client.HeightAsync(Cancellation)).Value;
-        await (isBitcoin ? site.Faucet.MineAsync(1) : site.Chain.MineAsync(2, Cancellation));
+        await (isBitcoin ? site.Bitcoin.MineAsync(1) : site.Chain.MineAsync(2, Cancellation));
         await UntilWatchAsync(account, $"block {height} is final", watch => watch is { RescanAt: null } && watch.FinalBlock >= height);
         return await DepositsAsync(account);
     }

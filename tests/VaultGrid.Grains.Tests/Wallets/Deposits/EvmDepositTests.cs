@@ -6,7 +6,7 @@ using static VaultGrid.Client.DepositStates;
 
 namespace VaultGrid.Grains.Tests.Wallets;
 
-/// <summary>All the ways in which an address on anvil is paid, and those that only look like it.</summary>
+/// <summary>All the ways in which an EVM address is paid, and those that only look like it.</summary>
 public sealed class EvmDepositTests(WalletSite site) : AnvilDepositTests(site)
 {
     [Fact]
@@ -116,7 +116,7 @@ public sealed class EvmDepositTests(WalletSite site) : AnvilDepositTests(site)
         Assert.Equal([("staker", "1"), ("miner", EtherAmount.Scale(tips, 18))], deposits.Select(one => (one.Reference, one.Amount)));
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task A_payout_to_a_customer_is_a_deposit_and_the_movements_balance()
     {
         var account = await Site.OpenAsync();
@@ -154,7 +154,7 @@ public sealed class EvmDepositTests(WalletSite site) : AnvilDepositTests(site)
         Assert.Equal(["deposit.seen", "deposit.lost", "deposit.seen", "deposit.final"], await EventsAsync(account, seen[0]));
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task A_lost_final_block_stops_crediting_until_it_is_resumed()
     {
         var account = await Site.OpenAsync();
@@ -183,7 +183,7 @@ public sealed class EvmDepositTests(WalletSite site) : AnvilDepositTests(site)
         Assert.Equal(["deposit.seen", "deposit.final", "deposit.lost"], await EventsAsync(account, final[1]));
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task A_rescan_reaches_back_only_for_the_account_that_asks()
     {
         var (asking, other) = (await Site.OpenAsync(), await Site.OpenAsync());
@@ -200,7 +200,7 @@ public sealed class EvmDepositTests(WalletSite site) : AnvilDepositTests(site)
         Assert.Empty(await DepositsAsync(other));
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task What_is_paid_while_the_silo_is_down_is_found_unasked()
     {
         var account = await Site.OpenAsync();

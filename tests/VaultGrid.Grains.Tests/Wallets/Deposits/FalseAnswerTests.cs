@@ -8,7 +8,7 @@ public sealed class FalseAnswerTests(WalletSite site) : AnvilDepositTests(site)
 {
     private const string Stranger = "0x00000000000000000000000000000000000000aa";
 
-    [Theory, InlineData(true), InlineData(false)]
+    [Theory, OnLoop, InlineData(true), InlineData(false)]
     public async Task What_a_trace_has_an_address_without_code_pay_is_no_room_for_a_deposit(bool isAlsoPaid)
     {
         var (account, alice) = await OpenAsync();
@@ -23,7 +23,7 @@ public sealed class FalseAnswerTests(WalletSite site) : AnvilDepositTests(site)
         Assert.Empty(await RescanAsync(account, (await ReconcileAsync(account)).FromBlock!.Value));
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task A_false_trace_in_a_gap_does_not_take_the_place_of_an_older_deposit()
     {
         var (account, alice) = await OpenAsync();
@@ -34,7 +34,7 @@ public sealed class FalseAnswerTests(WalletSite site) : AnvilDepositTests(site)
         Assert.Equal([("1", "value")], await EndOutageAsync(account));
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task A_false_trace_at_the_head_does_not_use_the_room_of_a_gap()
     {
         var (account, alice) = await OpenAsync();
@@ -53,7 +53,7 @@ public sealed class FalseAnswerTests(WalletSite site) : AnvilDepositTests(site)
         Assert.Equal([("1", "value")], await ReadAllAsync(account));
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task Coin_that_an_address_once_lost_costs_no_later_deposit_its_transaction()
     {
         var (account, alice) = await OpenAsync();
@@ -67,7 +67,7 @@ public sealed class FalseAnswerTests(WalletSite site) : AnvilDepositTests(site)
         Assert.Equal([("1", "value"), ("2", "value")], await EndOutageAsync(account));
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task Balances_that_are_wrong_for_a_while_lose_no_deposit()
     {
         var (account, alice) = await OpenAsync();
@@ -81,7 +81,7 @@ public sealed class FalseAnswerTests(WalletSite site) : AnvilDepositTests(site)
         Assert.Equal([("1", "value"), ("2", "call 1")], (await ReadAllAsync(account)).Order());
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task A_sweep_whose_receipt_is_overdue_is_not_credited_as_a_surplus()
     {
         var (account, alice) = await OpenAsync();
@@ -121,7 +121,7 @@ public sealed class FalseAnswerTests(WalletSite site) : AnvilDepositTests(site)
         Assert.Equal(["5", "7"], (await RescanAsync(account, block)).Select(deposit => deposit.Units));
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task An_address_that_is_paid_in_a_replaced_height_is_found_by_the_next_try()
     {
         var (account, _) = await OpenAsync();

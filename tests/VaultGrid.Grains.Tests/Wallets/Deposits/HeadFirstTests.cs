@@ -3,6 +3,7 @@ using static VaultGrid.Client.DepositStates;
 namespace VaultGrid.Grains.Tests.Wallets;
 
 /// <summary>New deposits wait for no old block: not after an outage, and not behind a rescan.</summary>
+[OnLoop]
 public sealed class HeadFirstTests(WalletSite site) : AnvilDepositTests(site)
 {
     [Fact]

@@ -1,6 +1,7 @@
 namespace VaultGrid.Grains.Tests.Wallets;
 
 /// <summary>A reader names the accounts of its books, so that its cursor passes no deposit that it may not see.</summary>
+[OnLoop]
 public sealed class NamedAccountsTests(WalletSite site) : DepositTests(site)
 {
     [Fact]

@@ -6,7 +6,7 @@ namespace VaultGrid.Grains.Tests.Wallets;
 /// <summary>What the nodes don't give of a block is listed, holds up nothing else, and is read later without anybody's help.</summary>
 public sealed class UnreadBlockTests(WalletSite site) : AnvilDepositTests(site)
 {
-    [Fact]
+    [Fact, OnLoop]
     public async Task Nodes_without_traces_and_states_are_named_and_what_they_hid_is_found()
     {
         var (account, alice) = await OpenAsync();
@@ -25,7 +25,7 @@ public sealed class UnreadBlockTests(WalletSite site) : AnvilDepositTests(site)
         await UntilWatchAsync(account, "nothing is unread", now => now is { Unread: null, UntracedFrom: null });
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task A_block_that_no_node_can_trace_holds_up_no_direct_payment()
     {
         var (account, alice) = await OpenAsync();
@@ -57,7 +57,7 @@ public sealed class UnreadBlockTests(WalletSite site) : AnvilDepositTests(site)
         Assert.Equal(paid.Transaction.ToString(), Assert.Single(await SettleAsync(account)).Hash);
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task A_later_gap_raises_the_alarm_again()
     {
         var (account, alice) = await OpenAsync();
@@ -84,7 +84,7 @@ public sealed class UnreadBlockTests(WalletSite site) : AnvilDepositTests(site)
             select news.Type;
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task A_block_that_cannot_be_read_keeps_no_earlier_deposit_from_becoming_final()
     {
         var (account, alice) = await OpenAsync();
@@ -100,7 +100,7 @@ public sealed class UnreadBlockTests(WalletSite site) : AnvilDepositTests(site)
         await UntilAsync(account, Final, Final);
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task A_block_that_the_nodes_refuse_is_passed_over_and_holds_the_final_mark_back()
     {
         var (account, alice) = await OpenAsync();
@@ -121,7 +121,7 @@ public sealed class UnreadBlockTests(WalletSite site) : AnvilDepositTests(site)
         Assert.Equal(["2", "1"], (await SettleAsync(account)).Select(deposit => deposit.Amount));
     }
 
-    [Theory]
+    [Theory, OnLoop]
     [InlineData("missing")]
     [InlineData("refused")]
     [InlineData("too large")]
@@ -158,7 +158,7 @@ public sealed class UnreadBlockTests(WalletSite site) : AnvilDepositTests(site)
                 : call.AnswerAsync(fault == "missing" ? null : new string('0', 32 << 20));
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task A_rescan_does_not_list_traces_that_were_read_before_the_nodes_pruned_them()
     {
         var (account, alice) = await OpenAsync();
@@ -172,7 +172,7 @@ public sealed class UnreadBlockTests(WalletSite site) : AnvilDepositTests(site)
         Assert.Null((await WatchOfAsync(account)).Unread);
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task An_operator_gives_overdue_blocks_up()
     {
         var (account, alice) = await OpenAsync();
@@ -190,7 +190,7 @@ public sealed class UnreadBlockTests(WalletSite site) : AnvilDepositTests(site)
         Assert.Equal(["2", "1"], (await RescanAsync(account, first)).Select(deposit => deposit.Amount));
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task Receipts_that_keep_timing_out_together_are_read_one_by_one()
     {
         var (account, alice) = await OpenAsync();
@@ -202,7 +202,7 @@ public sealed class UnreadBlockTests(WalletSite site) : AnvilDepositTests(site)
         Assert.Null((await WatchOfAsync(account)).UntracedFrom);
     }
 
-    [Theory]
+    [Theory, OnLoop]
     [InlineData("eth_getBlockReceipts")]
     [InlineData(Traces)]
     public async Task A_lagging_nodes_empty_answer_loses_nothing(string method)

@@ -23,7 +23,7 @@ public sealed class UntracedDepositTests(WalletSite site) : AnvilDepositTests(si
         Assert.Equal((null, null, paid.BlockHash.ToString()), (deposits[0].Sender, deposits[0].Hash, deposits[0].BlockHash));
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task Rescans_with_and_without_traces_count_nothing_twice()
     {
         var (account, alice) = await OpenAsync();
@@ -39,7 +39,7 @@ public sealed class UntracedDepositTests(WalletSite site) : AnvilDepositTests(si
         Assert.Equal(deposits, await RescanAsync(account, first));
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task A_deposit_of_a_lost_block_is_lost_when_a_trace_shows_it_in_another()
     {
         var (account, alice) = await OpenAsync();
@@ -55,7 +55,7 @@ public sealed class UntracedDepositTests(WalletSite site) : AnvilDepositTests(si
         Assert.Equal([Lost, Final], (await SettleAsync(account)).Select(deposit => deposit.State));
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task A_final_deposit_is_taken_back_before_it_is_credited_in_another_block()
     {
         var (account, alice) = await OpenAsync();
@@ -79,7 +79,7 @@ public sealed class UntracedDepositTests(WalletSite site) : AnvilDepositTests(si
         );
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task Balances_that_cannot_be_read_leave_the_block_on_the_list_until_they_can()
     {
         var (account, alice) = await OpenAsync();
@@ -96,7 +96,7 @@ public sealed class UntracedDepositTests(WalletSite site) : AnvilDepositTests(si
         Assert.Null((await WatchOfAsync(account)).UntracedFrom);
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task With_more_addresses_than_the_setting_allows_no_balance_is_read()
     {
         var (account, alice) = await OpenAsync();

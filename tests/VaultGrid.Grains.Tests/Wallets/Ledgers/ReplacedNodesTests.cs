@@ -3,6 +3,7 @@ using static VaultGrid.Client.PaymentStates;
 namespace VaultGrid.Grains.Tests.Wallets;
 
 /// <summary>A ledger outlives its holders, and their release.</summary>
+[OnLoop]
 public sealed class ReplacedNodesTests : IAsyncLifetime
 {
     private readonly WalletSite _wallet = new();

@@ -8,13 +8,18 @@ using static VaultGrid.Client.PaymentStates;
 namespace VaultGrid.Grains.Tests.Wallets;
 
 /// <summary>The database goes back while enclaves and chains go on. That befalls all accounts, so this site is not shared.</summary>
+[OnLoop]
 public sealed class RestoredDatabaseTests(WalletSite site) : IClassFixture<WalletSite>, IAsyncLifetime
 {
     private static CancellationToken Cancellation => VaultSite.Cancellation;
 
     public async ValueTask InitializeAsync() => await site.ResetAsync();
 
-    public async ValueTask DisposeAsync() => await RepairAsync();
+    public async ValueTask DisposeAsync()
+    {
+        await site.RenewIfFailedAsync();
+        await RepairAsync();
+    }
 
     [Fact]
     public async Task An_id_that_the_database_has_forgotten_is_not_paid_again()
@@ -131,7 +136,7 @@ public sealed class RestoredDatabaseTests(WalletSite site) : IClassFixture<Walle
     {
         site.Bitcoin.Need();
         var account = await site.OpenAsync(opening => opening with { Chain = "bitcoin:regtest", Path = "m/84'/1'/7'" });
-        await site.Faucet.FundAsync(BitcoinAddress.Parse(account.Status.Address).Value.Script, [BitcoinAmount.SatoshiPerBitcoin]);
+        await site.Bitcoin.FundAsync(BitcoinAddress.Parse(account.Status.Address).Value.Script, [BitcoinAmount.SatoshiPerBitcoin]);
         var without = await site.Site.BackUpDatabaseAsync();
         await site.SendAsync(account, TestBatches.Order("b", account.Payout("one", "0.1"), account.Payout("two", "0.2")));
         var with = await site.Site.BackUpDatabaseAsync();
@@ -158,7 +163,7 @@ public sealed class RestoredDatabaseTests(WalletSite site) : IClassFixture<Walle
     {
         site.Bitcoin.Need();
         var account = await site.OpenAsync(opening => opening with { Chain = "bitcoin:regtest", Path = "m/84'/1'/8'" });
-        await site.Faucet.FundAsync(BitcoinAddress.Parse(account.Status.Address).Value.Script, [BitcoinAmount.SatoshiPerBitcoin]);
+        await site.Bitcoin.FundAsync(BitcoinAddress.Parse(account.Status.Address).Value.Script, [BitcoinAmount.SatoshiPerBitcoin]);
         await account.PayAsync(account.Order("parent", "0.1"), Sent);
         var backup = await site.Site.BackUpDatabaseAsync();
         var child = await account.PayAsync(account.Order("child", "0.2"), Sent);

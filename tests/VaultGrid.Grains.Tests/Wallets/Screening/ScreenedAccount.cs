@@ -1,7 +1,6 @@
 using System.Security.Cryptography;
 using VaultGrid.Crypto.Bitcoin;
 using VaultGrid.Crypto.Ethereum;
-using VaultGrid.LocalGrid;
 
 namespace VaultGrid.Grains.Tests.Wallets;
 
@@ -56,12 +55,11 @@ internal sealed class ScreenedAccount(SweepSite site, SweptAccount swept, OwnCal
         var key = await site.MakeKeyAsync(custody, policy);
 
         // The wallet takes its keepers from the nodes that are known to hold the key.
-        await Task.WhenAll(site.Grid.Clusters.Select(cluster => site.Grid.SynchroniseAsync(cluster, Cancellation)));
+        await Task.WhenAll(SweepSite.Clusters.All.Select(site.SynchroniseAsync));
         var swept = isBitcoin ? await OpenBitcoinAsync(site, custody, key) : await SweptAccount.OpenAsync(site, custody, key);
-        var pins = new GridPins(PinSet.Of(site.Grid.Ceremony.AdminsPolicy.Hash()));
-        var verifier = new GridVerifier(site.Grid.Client, pins, new(site.Grid.Ceremony.Trusted()), TimeProvider.System);
-        var payer = (await OwnCallPayer.OpenAsync(site.Grid.Client, site.Grid.Identity, swept.Status.Name, verifier, Cancellation)).Value;
-        var account = new ScreenedAccount(site, swept, payer, new ListScreener(site.Grid, screening.Screener));
+        var verifier = site.NewVerifier();
+        var payer = (await OwnCallPayer.OpenAsync(site.Client, site.Identity, swept.Status.Name, verifier, Cancellation)).Value;
+        var account = new ScreenedAccount(site, swept, payer, new ListScreener(site.Connect(screening.Screener), screening.Screener));
         if (!holdsDeposits)
             await account.FundAsync();
         return account;
@@ -100,11 +98,12 @@ internal sealed class ScreenedAccount(SweepSite site, SweptAccount swept, OwnCal
     // A refusal may close the request at any moment.
     public async Task ApproveAsync(RequestId request, Range? admins = null)
     {
-        var filed = (await site.Grid.Client.GetRequestAsync(request, Cancellation)).Value;
+        var filed = (await site.Client.GetRequestAsync(request, Cancellation)).Value;
         if (filed.State != "open")
             return;
-        foreach (var yes in site.Grid.Requests.Approve(RequestDocument.Parse(filed.Request!.Value.Span).Value, 2).Take(admins ?? ..))
-            _ = await site.Grid.Client.ApproveAsync(request, new(yes.Certificate, yes.Signature), Cancellation);
+        var document = RequestDocument.Parse(filed.Request!.Value.Span).Value;
+        foreach (var admin in Enumerable.Range(0, 2).Take(admins ?? ..))
+            _ = await site.Client.ApproveAsync(request, site.Grid.Approve(document, admin), Cancellation);
     }
 
     public async Task<PaymentStatus> GetAsync(string id) => (await site.Wallet.GetPaymentAsync(Name, id, Cancellation)).Value;
@@ -138,15 +137,11 @@ internal sealed class ScreenedAccount(SweepSite site, SweptAccount swept, OwnCal
     public Task<Outcome<ScreeningStatus>> ReleaseAsync(Hash256 sheet, int admin, Hash256? freeze = null)
     {
         var (signer, statement) = (
-            site.Grid.Ceremony.Admins[admin],
-            VerdictStatement.For(sheet, true, DateTimeOffset.UtcNow, "a namesake").Qualified(DepositMeasure.None, freeze)
+            site.Grid.Admins.Admins[admin],
+            VerdictStatement.For(sheet, true, TestClock.Now, "a namesake").Qualified(DepositMeasure.None, freeze)
         );
-        return AddAsync(
-            ScreeningVerdict.Of(statement, "a namesake", signer.Certificate.Der, signer.Release(statement)) with
-            {
-                Freeze = freeze,
-            }
-        );
+        var signature = ((ECDsa)signer.Key).SignData(statement.ToBytes(), HashAlgorithmName.SHA256, DSASignatureFormat.Rfc3279DerSequence);
+        return AddAsync(ScreeningVerdict.Of(statement, "a namesake", signer.Der, signature) with { Freeze = freeze });
     }
 
     public Task ScreenDepositsByAsync(string? name) =>
@@ -154,30 +149,18 @@ internal sealed class ScreenedAccount(SweepSite site, SweptAccount swept, OwnCal
 
     public async Task ChangePolicyAsync(Func<KeyPolicy, KeyPolicy> change)
     {
-        var key = (await site.Grid.Client.GetKeyAsync(VaultSite.Cluster, Status.KeyId!.Value, Cancellation)).Value;
+        var key = (await site.Client.GetKeyAsync(VaultSite.Cluster, Status.KeyId!.Value, Cancellation)).Value;
         var policy = KeyPolicy.Parse(key.PolicyDocument.Span).Value;
         var next = change(policy) with { Number = policy.Number + 1, Predecessor = key.Policy };
-        var request = new ChangePolicyRequest
-        {
-            Id = LocalRequests.NewId(),
-            Cluster = VaultSite.Cluster,
-            Policy = key.Policy,
-            Revocations = site.Grid.Requests.Revocations,
-            Expires = site.Grid.Requests.Expires,
-            Purpose = "another screener",
-            Key = key.Key,
-            NextPolicy = next.Hash(),
-            Replaces = key.Policy,
-        };
-        await site.Grid.Requests.DoAsync(RequestDocument.Of(request), next.ToUtf8(), 2, Cancellation);
-        await site.Grid.SynchroniseAsync(VaultSite.Cluster, Cancellation);
+        await site.Grid.DoAsync(site.Grid.Admins.ChangePolicy(key.Key, policy, next), next.ToUtf8());
+        await site.SynchroniseAsync(VaultSite.Cluster);
     }
 
     public ValueTask DisposeAsync() => screener.DisposeAsync();
 
     private static async Task<SweptAccount> OpenBitcoinAsync(SweepSite site, KeyCustody custody, KeyId key)
     {
-        await site.Faucet.FundAsync(BitcoinFaucet.Stranger, 100_000);
+        await site.Bitcoin.FundAsync(BitcoinFaucet.Stranger, 100_000);
         var main = await site.OpenAsync(key, "main", "regtest", SweepSite.PathsOf(custody, "m/84'/1'/0'"));
         return await SweptAccount.OfAsync(site, main, gas: null);
     }
@@ -190,7 +173,7 @@ internal sealed class ScreenedAccount(SweepSite site, SweptAccount swept, OwnCal
             return;
         }
 
-        await site.Faucet.FundAsync(BitcoinAddress.Parse(Status.Address).Value.Script, 100_000_000, 100_000_000, 100_000_000);
+        await site.Bitcoin.FundAsync(BitcoinAddress.Parse(Status.Address).Value.Script, 100_000_000, 100_000_000, 100_000_000);
         await swept.UntilAsync("its coins are there", async () =>
             (await site.Wallet.GetBalancesAsync(Name, Cancellation)).Is(out var page, out _) && page.Items[0].Available == "3"
         );

@@ -9,11 +9,22 @@ public sealed class ScreeningSite : IAsyncLifetime
 
     public TlsIdentity Reviewer { get; private set; } = null!;
 
+    /// <summary>The second of the EVM node's own accounts.</summary>
+    public string Sanctioned { get; private set; } = "";
+
     public async ValueTask InitializeAsync()
     {
         await Sweeps.InitializeAsync();
-        Screener = await ListScreener.AdmitAsync(Sweeps.Grid, ListScreener.Name, VaultSite.Cancellation);
-        Reviewer = Sweeps.Grid.Ceremony.Client("carol", claims: null);
+        Sanctioned = SweptAccount.AddressOf((await Sweeps.Chain.CallAsync("eth_accounts"))[1].ToString()).ToString();
+        Screener = await AdmitScreenerAsync(ListScreener.Name);
+        Reviewer = Sweeps.Grid.Admins.NewClient("carol").ToIdentity();
+    }
+
+    /// <inheritdoc cref="ListScreener.AdmitAsync"/>
+    public async Task<TlsIdentity> AdmitScreenerAsync(string name)
+    {
+        await Sweeps.GrantAsync($"see to client/{name} on cluster 1");
+        return Sweeps.Grid.Admins.NewClient(name).ToIdentity();
     }
 
     public ValueTask DisposeAsync()

@@ -6,10 +6,9 @@ namespace VaultGrid.Grains.Tests.Wallets;
 
 public sealed partial class ScreeningTests
 {
-    // The second of anvil's accounts.
-    private const string Sanctioned = "0x70997970C51812dc3A010C7d01b50e0d17dc79C8";
+    private string Sanctioned => screening.Sanctioned;
 
-    [Theory, InlineData(KeyCustody.Copied), InlineData(KeyCustody.Shared)]
+    [Theory, OnLoop, InlineData(KeyCustody.Copied), InlineData(KeyCustody.Shared)]
     public async Task Refused_deposit_keeps_its_whole_address_until_a_quorum_releases_it(KeyCustody custody)
     {
         await using var account = await ScreenedAccount.OpenAsync(screening, custody, holdsDeposits: true);
@@ -79,7 +78,7 @@ public sealed partial class ScreeningTests
         Assert.All(books.Assets, asset => Assert.Null(asset.Held));
     }
 
-    [Theory, InlineData(false), InlineData(true)]
+    [Theory, OnLoop, InlineData(false), InlineData(true)]
     public async Task Payments_leave_what_is_held_on_the_accounts_own_address(bool isBitcoin)
     {
         await using var account = await ScreenedAccount.OpenAsync(screening, isBitcoin: isBitcoin, holdsDeposits: true);
@@ -118,7 +117,7 @@ public sealed partial class ScreeningTests
         Assert.Equal(PaymentStates.Final, (await account.EndOfAsync("rest")).State);
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task Deposit_that_the_watcher_has_not_read_is_not_paid_out()
     {
         await using var account = await ScreenedAccount.OpenAsync(screening, holdsDeposits: true);
@@ -133,7 +132,7 @@ public sealed partial class ScreeningTests
         }
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task Deposit_from_before_the_rule_is_held_from_its_sweep_and_not_credited_again()
     {
         await using var account = await ScreenedAccount.OpenAsync(screening, KeyCustody.Copied);
@@ -162,7 +161,7 @@ public sealed partial class ScreeningTests
         Assert.Equal(RefusalCode.WalletConflict, (await account.Payer.PayAsync(call, Cancellation)).Refusal?.Code);
 
         var path = (await Site.Wallet.GetAddressAsync(account.Name, "mallory", null, Cancellation)).Value.Path;
-        var second = await Site.OpenAsync(account.Status.KeyId!.Value, "second", VaultGrid.LocalGrid.LocalVaultGrid.ChainName, path);
+        var second = await Site.OpenAsync(account.Status.KeyId!.Value, "second", SweepSite.ChainName, path);
         var gold = (await Site.Wallet.GetBalancesAsync(second.Name, Cancellation)).Value.Items.Single(one => one.Asset == "GOLD");
         Assert.Equal(("20", "0"), (gold.Amount, gold.Available));
 
@@ -183,14 +182,14 @@ public sealed partial class ScreeningTests
             var refusal = await Wait.ForAsync("the gate's answer", async () =>
             {
                 var plain = CallToSign(account, from, transfer.EncodeUnsigned());
-                var answer = await Site.Grid.Client.ExecuteApprovedAsync(plain, [], Cancellation);
+                var answer = await Site.Client.ExecuteApprovedAsync(plain, [], Cancellation);
                 return answer.Refusal?.Code == RefusalCode.ScreeningWaits ? null : answer.Refusal;
             });
             Assert.Contains("more than is cleared", refusal.Detail, StringComparison.Ordinal);
         }
     }
 
-    [Theory, InlineData(false), InlineData(true)]
+    [Theory, OnLoop, InlineData(false), InlineData(true)]
     public async Task Refused_deposit_stays_held_when_its_rule_is_gone(bool isBitcoin)
     {
         await using var account = await ScreenedAccount.OpenAsync(screening, KeyCustody.Copied, isBitcoin, holdsDeposits: true);
@@ -215,7 +214,7 @@ public sealed partial class ScreeningTests
     private Task DepositAsync(ScreenedAccount account, string address) =>
         account.Status.ExtendedPublicKey is null
             ? PayFromSanctionedAsync(address)
-            : Site.Faucet.FundAsync(BitcoinAddress.Parse(address).Value.Script, 200_000_000);
+            : Site.Bitcoin.FundAsync(BitcoinAddress.Parse(address).Value.Script, 200_000_000);
 
     private async Task PayFromSanctionedAsync(string address) =>
         await Site.Chain.CallAsync(
@@ -225,16 +224,14 @@ public sealed partial class ScreeningTests
                 ["from"] = Sanctioned,
                 ["to"] = address,
                 ["value"] = "0x1bc16d674ec80000",
+                ["data"] = "0x",
             }
         );
 
     // Without the one that says that it was seen, which a quick chain skips.
     private async Task<IEnumerable<string>> EventsOfAsync(ScreenedAccount account, string deposit)
     {
-        var page = await Site.Grid.Client.Events.ListAsync(
-            new EventQuery { Account = account.Name, Limit = PageQuery.LimitMax },
-            Cancellation
-        );
+        var page = await Site.Client.Events.ListAsync(new EventQuery { Account = account.Name, Limit = PageQuery.LimitMax }, Cancellation);
         return page
             .Value.Items.Where(news => news.Data.Deposit?.Id == deposit)
             .Select(news => news.Type)

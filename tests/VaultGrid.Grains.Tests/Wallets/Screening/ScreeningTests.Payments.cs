@@ -4,7 +4,7 @@ namespace VaultGrid.Grains.Tests.Wallets;
 
 public sealed partial class ScreeningTests
 {
-    [Theory]
+    [Theory, OnLoop]
     [InlineData(KeyCustody.Copied, false)]
     [InlineData(KeyCustody.Dealt, false)]
     [InlineData(KeyCustody.Shared, false)]
@@ -39,7 +39,7 @@ public sealed partial class ScreeningTests
         });
     }
 
-    [Theory, InlineData(false), InlineData(true)]
+    [Theory, OnLoop, InlineData(false), InlineData(true)]
     public async Task Payment_that_waits_says_so_and_holds_up_no_other(bool isBitcoin)
     {
         await using var account = await ScreenedAccount.OpenAsync(screening, isBitcoin: isBitcoin);
@@ -64,7 +64,7 @@ public sealed partial class ScreeningTests
         Assert.Equal((Final, Final), ((await account.EndOfAsync("own")).State, (await account.EndOfAsync("approved")).State));
     }
 
-    [Theory]
+    [Theory, OnLoop]
     [InlineData(false, false)]
     [InlineData(false, true)]
     [InlineData(true, false)]
@@ -98,7 +98,7 @@ public sealed partial class ScreeningTests
             );
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task Batch_pays_all_but_its_refused_payee()
     {
         await using var account = await ScreenedAccount.OpenAsync(screening);
@@ -114,7 +114,7 @@ public sealed partial class ScreeningTests
         Assert.Equal("0", await account.Swept.BalanceAsync(payouts[1].To));
     }
 
-    [Theory, InlineData(0), InlineData(1)]
+    [Theory, OnLoop, InlineData(0), InlineData(1)]
     public async Task Bitcoin_batch_ends_for_its_refused_payee_and_frees_the_others(int refused)
     {
         await using var account = await ScreenedAccount.OpenAsync(screening, isBitcoin: true);
@@ -132,7 +132,7 @@ public sealed partial class ScreeningTests
         Assert.Equal(Final, (await account.EndOfAsync(payouts[1].Id)).State);
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task Cleared_order_clears_no_other_that_pays_the_same()
     {
         await using var account = await ScreenedAccount.OpenAsync(screening);
@@ -147,7 +147,7 @@ public sealed partial class ScreeningTests
         Assert.Equal(Dropped, (await account.EndOfAsync("second")).State);
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task Quorum_with_a_permit_of_its_own_pays_while_the_screener_is_away()
     {
         string[] rules = ["permit transfer with 1 of desk screened by screen", "permit transfer"];
@@ -163,14 +163,14 @@ public sealed partial class ScreeningTests
         Assert.Empty(await account.ScreeningsAsync(ScreeningStates.Waiting));
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task Own_call_that_waits_goes_to_the_screener_of_a_new_policy()
     {
         await using var account = await ScreenedAccount.OpenAsync(screening, KeyCustody.Copied);
         var order = account.Order("waits");
         await Site.Wallet.SendAsync(account.Name, order with { CallerSigns = true }, Cancellation);
-        using var identity = await ListScreener.AdmitAsync(Site.Grid, "second", Cancellation);
-        await using var second = new ListScreener(Site.Grid, identity);
+        using var identity = await screening.AdmitScreenerAsync("second");
+        await using var second = new ListScreener(Site.Connect(identity), identity);
 
         await account.ChangePolicyAsync(policy =>
             policy with
@@ -184,7 +184,7 @@ public sealed partial class ScreeningTests
         Assert.NotNull((await account.PayAsync(order)).Hash);
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task Cancelled_payment_leaves_the_screeners_list()
     {
         await using var account = await ScreenedAccount.OpenAsync(screening, KeyCustody.Copied);
@@ -196,13 +196,13 @@ public sealed partial class ScreeningTests
         Assert.Empty(await account.ScreeningsAsync(ScreeningStates.Waiting));
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task Neither_the_payer_nor_administrators_clear_a_payment()
     {
         await using var account = await ScreenedAccount.OpenAsync(screening);
         await account.ApproveAsync(account.Order("waits"));
         var sheet = Assert.Single(await account.ScreeningsAsync(ScreeningStates.Waiting)).Id;
-        var own = VerdictOn(sheet, Site.Grid.Identity);
+        var own = VerdictOn(sheet, Site.Identity);
 
         Assert.Equal(RefusalCode.ApprovalStranger, (await account.AddAsync(own)).Refusal?.Code);
         var forged = own with { Certificate = screening.Screener.Certificate.Der };
@@ -211,8 +211,7 @@ public sealed partial class ScreeningTests
         Assert.Equal(Unsigned, (await account.GetAsync("waits")).State);
 
         // The verdict outlasts the silo, and so does the payment's wait for it.
-        await Site.Grid.Silo.KillAsync();
-        await Site.Grid.StartSiloAsync(Cancellation);
+        await Site.Grid.RestartSiloAsync();
         account.StartScreener();
         await VaultSite.UntilAsync("the grid is back", async () =>
             (await Site.Wallet.GetPaymentAsync(account.Name, "waits", Cancellation)).Refusal is null
@@ -222,7 +221,7 @@ public sealed partial class ScreeningTests
 
     private static ScreeningVerdict VerdictOn(Hash256 sheet, TlsIdentity signer, bool clears = true, double hoursAgo = 0)
     {
-        var statement = VerdictStatement.For(sheet, clears, DateTimeOffset.UtcNow.AddHours(-hoursAgo), "case 17");
+        var statement = VerdictStatement.For(sheet, clears, TestClock.Now.AddHours(-hoursAgo), "case 17");
         return ScreeningVerdict.Of(statement, "case 17", signer.Certificate.Der, signer.SignStatement(statement.ToBytes(), out _));
     }
 
@@ -252,10 +251,12 @@ public sealed partial class ScreeningTests
 
     private async Task<List<AuditEntryStatus>> AuditAsync()
     {
+        // The silo fetches the enclaves' entries at its checks, which tests put off.
+        await Site.Grid.Grains.GetGrain<IAuditLogGrain>(VaultSite.Cluster.ToString()).PullAsync(Cancellation);
         var entries = new List<AuditEntryStatus>();
         for (var query = new PageQuery { Limit = PageQuery.LimitMax }; ; )
         {
-            var page = (await Site.Grid.Client.ListAuditAsync(VaultSite.Cluster, query, Cancellation)).Value;
+            var page = (await Site.Client.ListAuditAsync(VaultSite.Cluster, query, Cancellation)).Value;
             entries.AddRange(page.Items);
             if (page.Next is null)
                 return entries;

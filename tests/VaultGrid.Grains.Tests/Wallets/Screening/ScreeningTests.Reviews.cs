@@ -82,5 +82,5 @@ public sealed partial class ScreeningTests
     ) => (await reviewer.DecideAsync(status, decision, reason, Cancellation)).Value;
 
     private Reviewer ReviewerOf(ScreenedAccount account, TlsIdentity identity) =>
-        new(Site.Grid.Client, identity, account.Status.Clusters[0], account.Status.Key!.Value);
+        new(Site.Client, identity, account.Status.Clusters[0], account.Status.Key!.Value) { Time = TestClock.Current };
 }

@@ -1,21 +1,19 @@
-using Npgsql;
 using VaultGrid.Crypto.Ethereum;
-using VaultGrid.Silo.Engine.State;
-using VaultGrid.Silo.Hosting;
-using VaultGrid.Silo.Storage.Postgres;
-using VaultGrid.Silo.Wallets;
+using VaultGrid.Grains.Screenings;
 
 namespace VaultGrid.Grains.Tests.Wallets;
 
-/// <summary>Screening as its users' calls go: through relay, silo and enclaves, onto real chains.</summary>
-public sealed partial class ScreeningTests(ScreeningSite screening) : IClassFixture<ScreeningSite>
+/// <summary>Screening as its users' calls go: through relay, silo and enclaves, onto the chains.</summary>
+public sealed partial class ScreeningTests(ScreeningSite screening) : IClassFixture<ScreeningSite>, IAsyncDisposable
 {
     private static CancellationToken Cancellation => VaultSite.Cancellation;
 
     private SweepSite Site => screening.Sweeps;
 
+    public ValueTask DisposeAsync() => screening.RenewIfFailedAsync();
+
     // The silo believes its database, so a false row there makes it bring the enclaves what a hostile silo would.
-    [Theory, InlineData(KeyCustody.Copied), InlineData(KeyCustody.Shared)]
+    [Theory, OnLoop, InlineData(KeyCustody.Copied), InlineData(KeyCustody.Shared)]
     public async Task Silo_that_leaves_out_forges_replays_or_reuses_a_verdict_gets_no_signature(KeyCustody custody)
     {
         await using var account = await ScreenedAccount.OpenAsync(screening, custody);
@@ -28,8 +26,8 @@ public sealed partial class ScreeningTests(ScreeningSite screening) : IClassFixt
             (payee, 1, _ => genuine),
             (other, 0, _ => genuine),
             (other, 1, _ => null),
-            (other, 2, sheet => VerdictOn(sheet, Site.Grid.Identity)),
-            (other, 3, sheet => VerdictOn(sheet, Site.Grid.Identity) with { Certificate = genuine.Certificate }),
+            (other, 2, sheet => VerdictOn(sheet, Site.Identity)),
+            (other, 3, sheet => VerdictOn(sheet, Site.Identity) with { Certificate = genuine.Certificate }),
             (other, 4, sheet => VerdictOn(sheet, screening.Screener, clears: false)),
             (other, 5, sheet => VerdictOn(sheet, screening.Screener, hoursAgo: 2)),
         ];
@@ -57,7 +55,7 @@ public sealed partial class ScreeningTests(ScreeningSite screening) : IClassFixt
         ScreeningStatus[][] lies =
         [
             [],
-            [clearance with { Verdicts = [VerdictOn(clearance.Id, Site.Grid.Identity)] }],
+            [clearance with { Verdicts = [VerdictOn(clearance.Id, Site.Identity)] }],
             [clearance with { Verdicts = [VerdictOn(clearance.Id, screening.Screener, clears: false)] }],
             [clearance with { Sheet = smaller.ToBytes(), Verdicts = [VerdictOn(smaller.Hash(), screening.Screener)] }],
         ];
@@ -70,8 +68,8 @@ public sealed partial class ScreeningTests(ScreeningSite screening) : IClassFixt
                 new Page<SweepStatus>([sweep with { Clearances = lie, Transfer = transfer }], null)
             );
             var wallet = Liar.Of(Site.Wallet, nameof(IWallet.SweepAsync), page);
-            var grid = Liar.Of<IVaultGrid>(Site.Grid.Client, $"get_{nameof(IVaultGrid.Wallet)}", wallet);
-            var sweeper = (await Sweeper.OpenAsync(grid, Site.Grid.Identity, account.Name, Cancellation)).Value;
+            var grid = Liar.Of<IVaultGrid>(Site.Client, $"get_{nameof(IVaultGrid.Wallet)}", wallet);
+            var sweeper = (await Sweeper.OpenAsync(grid, Site.Identity, account.Name, Cancellation)).Value;
             var answered = Assert.Single((await sweeper.SweepAsync(account.Swept.Order, Cancellation)).Value);
             Assert.Contains("more than the key's screener has cleared", answered.Detail, StringComparison.Ordinal);
         }
@@ -88,7 +86,7 @@ public sealed partial class ScreeningTests(ScreeningSite screening) : IClassFixt
         await Wait.ForAsync("a sweep beside the wallet is signed", async () =>
         {
             var call = CallToPay(account, path, account.Status.Address, nonce: 0, DerivationPath.Parse(account.Status.Path).Value);
-            return (await Site.Grid.Client.ExecuteApprovedAsync(call, [], Cancellation)).Is(out var signed, out _) ? signed : null;
+            return (await Site.Client.ExecuteApprovedAsync(call, [], Cancellation)).Is(out var signed, out _) ? signed : null;
         });
     }
 
@@ -111,29 +109,21 @@ public sealed partial class ScreeningTests(ScreeningSite screening) : IClassFixt
     {
         var subject = new SigningSubject.Document(SigningAlgorithm.EthereumTransaction, Hash256.Sha256(transaction));
         var asked = new SubjectParameters(subject with { PayeePath = payeePath }, DerivationPath.Parse(path).Value);
-        return OwnCall.ToSign(
-            Site.Grid.Identity,
-            account.Status.Key!.Value,
-            account.Status.Clusters,
-            asked,
-            transaction,
-            DateTimeOffset.UtcNow
-        );
+        return OwnCall.ToSign(Site.Identity, account.Status.Key!.Value, account.Status.Clusters, asked, transaction, TestClock.Now);
     }
 
     // An own call beside the wallet, which the silo takes for cleared.
     private async Task<Refusal?> CallUnderAsync(ScreenedAccount account, string to, ulong nonce, Func<Hash256, ScreeningVerdict?> verdict)
     {
         var call = CallToPay(account, account.Status.Path, to, nonce);
-        var calling = Site.Grid.Client.ExecuteApprovedAsync(call, [], Cancellation);
+        var calling = Site.Client.ExecuteApprovedAsync(call, [], Cancellation);
 
         var waiting = await Wait.ForAsync("the call waits", async () =>
             (await account.ScreeningsAsync(ScreeningStates.Waiting)).SingleOrDefault()
         );
-        var inbox = await Site.Grid.Client.ListRequestsAsync(new() { Awaits = RequestQuery.Anybody }, Cancellation);
+        var inbox = await Site.Client.ListRequestsAsync(new() { Awaits = RequestQuery.Anybody }, Cancellation);
         Assert.DoesNotContain(inbox.Value.Items, request => request.RequestId == waiting.RequestId);
-        await using var source = NpgsqlDataSource.Create(Site.Database);
-        var store = new ScreeningStore(new PostgresTables(source, prepares: false), new GridStateSerializer(GrainAssemblies.All));
+        var store = Site.Grid.Service<IScreeningStore>();
         var stored = (await store.FindAsync([waiting.Id], Cancellation)).Single();
         var cleared = stored.Screening with
         {

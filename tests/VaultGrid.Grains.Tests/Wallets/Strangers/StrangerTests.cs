@@ -8,7 +8,7 @@ using static VaultGrid.Client.PaymentStates;
 
 namespace VaultGrid.Grains.Tests.Wallets;
 
-/// <summary>Keys that pay without the wallet, on real blockchain nodes.</summary>
+/// <summary>Keys that pay without the wallet.</summary>
 public sealed class StrangerTests(WalletSite site) : WalletTests(site)
 {
     [Fact]
@@ -38,7 +38,7 @@ public sealed class StrangerTests(WalletSite site) : WalletTests(site)
         Assert.Equal([EventTypes.AlarmRaised, EventTypes.AlarmCleared], alarms.Select(news => news.Type));
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task A_held_id_is_not_adopted_for_a_stranger_of_another_amount()
     {
         var account = await Site.OpenAsync();
@@ -50,7 +50,7 @@ public sealed class StrangerTests(WalletSite site) : WalletTests(site)
         await account.UntilAsync("rent", Final);
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task A_token_that_was_paid_outside_holds_its_batch_and_its_call_until_it_is_dismissed()
     {
         var account = await Site.OpenAsync();
@@ -66,7 +66,7 @@ public sealed class StrangerTests(WalletSite site) : WalletTests(site)
         await Site.Wallet.CancelBatchAsync(account.Name, batch.Id, new(), Cancellation);
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task A_waiting_order_that_was_paid_outside_is_not_dropped()
     {
         var account = await Site.OpenAsync();
@@ -83,7 +83,7 @@ public sealed class StrangerTests(WalletSite site) : WalletTests(site)
         Assert.Equal(hash, (await account.UntilAsync("rent", Final)).Hash);
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task A_node_that_lags_raises_no_alarm_and_hides_no_stranger()
     {
         var account = await Site.OpenAsync();
@@ -97,7 +97,7 @@ public sealed class StrangerTests(WalletSite site) : WalletTests(site)
         AssertHeld(await account.TryAsync(account.Order("rent")), hash);
     }
 
-    [Theory]
+    [Theory, OnLoop]
     [InlineData("eth_getTransactionReceipt", null)]
     [InlineData("eth_getTransactionReceipt", "internal error")]
     [InlineData("eth_getBlockByNumber", "internal error")]
@@ -123,7 +123,7 @@ public sealed class StrangerTests(WalletSite site) : WalletTests(site)
         AssertHeld(await account.TryAsync(account.Order("rent")), hash);
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task A_pruned_past_only_warns_also_once_it_is_listed_unless_the_key_is_used_only_here()
     {
         using var key = PrivateKey.Generate();
@@ -190,7 +190,7 @@ public sealed class StrangerTests(WalletSite site) : WalletTests(site)
         }
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task An_account_that_is_used_elsewhere_pays_at_once_until_that_is_undone()
     {
         AccountOpening opened = null!;
@@ -208,7 +208,7 @@ public sealed class StrangerTests(WalletSite site) : WalletTests(site)
     {
         Site.Bitcoin.Need();
         using var own = new TestWallet(71, coin: 1);
-        using var outside = new BitcoinChain(Site.Faucet.Settings());
+        using var outside = new BitcoinChain(Site.Bitcoin.Faucet.Settings());
         await FundAsync(own);
         var payee = BitcoinAddress.Of(LockingScript.P2wsh([71]), BitcoinNetwork.Regtest)!;
         var hash = await SpendAsync(10_000_000, 20_000_000);
@@ -239,7 +239,7 @@ public sealed class StrangerTests(WalletSite site) : WalletTests(site)
             );
             var signed = BitcoinFaucet.Sign(own, prepared.Value);
             Assert.True((await outside.SendAsync(signed)).IsAccepted);
-            await Site.Faucet.MineAsync();
+            await Site.Bitcoin.MineAsync();
             return signed.Id.ToString();
         }
     }
@@ -249,7 +249,7 @@ public sealed class StrangerTests(WalletSite site) : WalletTests(site)
     {
         Site.Bitcoin.Need();
         using var own = new TestWallet(171, coin: 1);
-        using var outside = new BitcoinChain(Site.Faucet.Settings());
+        using var outside = new BitcoinChain(Site.Bitcoin.Faucet.Settings());
         await FundAsync(own);
         var payee = BitcoinAddress.Of(LockingScript.P2wsh([171]), BitcoinNetwork.Regtest)!;
         var replaced = await SignAsync(payee.Script, 10_000_000);
@@ -260,11 +260,11 @@ public sealed class StrangerTests(WalletSite site) : WalletTests(site)
         var account = await OpenAsync(own);
         var order = account.Order("a", "0.1") with { To = payee.ToString() };
         AssertHeld(await account.TryAsync(order), replaced.Id.ToString());
-        await Site.Bitcoin.CallAsync("", "generateblock", "raw(53)", new JsonArray(Convert.ToHexString(replacement.ToBytes())));
+        await Site.Bitcoin.CallAsync("generateblock", "raw(53)", new JsonArray(Convert.ToHexString(replacement.ToBytes())));
         var toAnother = await PayAsync(LockingScript.P2wsh([172]), 10_000_000);
         var larger = await PayAsync(payee.Script, 20_000_000);
         var ofAnotherOrder = await PayAsync(payee.Script, 5_000_000);
-        await Site.Faucet.MineAsync(3);
+        await Site.Bitcoin.MineAsync(3);
         await ListAsync(account);
         AssertHeld(await account.TryAsync(account.Order("b", "0.05") with { To = order.To }), ofAnotherOrder);
 
@@ -281,7 +281,7 @@ public sealed class StrangerTests(WalletSite site) : WalletTests(site)
         {
             var signed = await SignAsync(to, amount);
             Assert.True((await outside.SendAsync(signed)).IsAccepted);
-            await Site.Faucet.MineAsync(1);
+            await Site.Bitcoin.MineAsync(1);
             return signed.Id.ToString();
         }
 
@@ -292,7 +292,7 @@ public sealed class StrangerTests(WalletSite site) : WalletTests(site)
     private async Task FundAsync(TestWallet own)
     {
         var first = own.Account.Type.AddressOf(own.Account.Key.Derive([0, 0]).Value.PublicKey, BitcoinNetwork.Regtest);
-        await Site.Faucet.FundAsync(first.Script, BitcoinAmount.SatoshiPerBitcoin);
+        await Site.Bitcoin.FundAsync(first.Script, BitcoinAmount.SatoshiPerBitcoin);
     }
 
     private Task<TestAccount> OpenAsync(TestWallet own) =>

@@ -1,55 +1,92 @@
 using VaultGrid.Chain;
-using VaultGrid.LocalGrid;
 using VaultGrid.Model.Rules;
+using VaultGrid.Simulation;
 
 namespace VaultGrid.Grains.Tests.Wallets;
 
-/// <summary>A relay, a silo and two clusters, each in a process of its own, with PostgreSQL, anvil and a Bitcoin node.</summary>
+/// <summary>A silo with its relay, two clusters and both chains. Off the loop it has PostgreSQL, and its client calls over TLS.</summary>
 public sealed class SweepSite : IAsyncLifetime
 {
+    public const string ChainName = "local";
+
+    // One client calls for all tests.
+    private static readonly (string, string)[] OffLoop =
+    [
+        VaultSite.OnPostgres,
+        ("VaultGrid:Relay:Limits:RequestsPerSecondPerCaller", "1000000"),
+        ("VaultGrid:Relay:Limits:BurstPerCaller", "1000000"),
+    ];
+
+    private readonly List<string> _rights = [];
+    private SiteRelays _relays = null!;
     private int _keys;
 
-    public LocalVaultGrid Grid { get; private set; } = null!;
+    public SiteEvm Chain { get; } = new();
 
-    public BitcoinFaucet Faucet { get; } = new();
+    public SiteBitcoin Bitcoin { get; } = new();
 
-    public Asset Gold { get; private set; } = null!;
+    /// <summary>The chain's token, which only the keys' rules name.</summary>
+    public Asset Gold => Chain.Usdc with { Symbol = "GOLD" };
 
-    public string Database { get; private set; } = "";
+    /// <summary>The client <c>local</c>, which has all rights.</summary>
+    public TlsIdentity Identity { get; private set; } = null!;
 
-    public LocalChain Chain => Grid.Chain!;
+    public VaultGridClient Client { get; private set; } = null!;
 
-    public IWallet Wallet => Grid.Client.Wallet;
+    public IWallet Wallet => Client.Wallet;
+
+    internal VaultSite Grid { get; private set; } = null!;
+
+    internal static ClusterSet Clusters { get; } = ClusterSet.Of(1, 2);
 
     private static CancellationToken Cancellation => VaultSite.Cancellation;
 
     public async ValueTask InitializeAsync()
     {
-        await Faucet.InitializeAsync();
-        var bitcoin = Faucet.Settings();
-        (bitcoin.Confirmations, bitcoin.FallbackFeeRate, bitcoin.PollInterval) = (2, 20, TimeSpan.FromMilliseconds(100));
-        Database = await SharedPostgres.CreateDatabaseAsync();
-        var options = new LocalGridOptions
-        {
-            Clusters = 2,
-            Nodes = 2,
-            Database = Database,
-            OneCallerForMany = true,
-            Chain = new(),
-            StepTimeout = TimeSpan.FromMinutes(3),
-            Settings = PatientSilos.Settings,
-        };
-        if (Faucet.Node.IsInstalled)
-            options = options.WithChain("regtest", bitcoin);
-        Grid = await LocalVaultGrid.BringUpAsync(options, null, TimeProvider.System, Cancellation);
-        Gold = await Chain.DeployTokenAsync("GOLD", 6, Cancellation);
+        using var loop = new LoopLease();
+        await Bitcoin.InitializeAsync();
+        await Chain.InitializeAsync();
+        var (evm, bitcoin) = (Chain.Settings(), Bitcoin.Settings());
+        evm.PollInterval = bitcoin.PollInterval = TimeSpan.FromMilliseconds(250);
+        (Grid, _relays) = await VaultSite.StartWithRelayAsync(
+            clusters: 2,
+            nodes: 2,
+            services => ProxyHandler.Attach(services, Chain.Proxy, Bitcoin.Proxy),
+            [.. Loop.IsOn ? [] : OffLoop, .. SiteDefaults.Patient, .. evm.Named(ChainName), .. bitcoin.Named("regtest")]
+        );
+        Identity = Grid.Admins.NewClient("local").ToIdentity();
+        Client = Connect(Identity);
+        _rights.Clear();
+        await GrantAsync("all to client/local on grid");
     }
+
+    public VaultGridClient Connect(TlsIdentity identity) => _relays.Connect(1, identity);
+
+    /// <summary>Adds a right to those in force.</summary>
+    public Task GrantAsync(string right)
+    {
+        _rights.Add($"grant {right}");
+        return Grid.ChangeRightsAsync([.. _rights]);
+    }
+
+    public GridPins NewPins() => new(PinSet.Of(Grid.Admins.AdminPolicy.Hash()));
+
+    public GridVerifier NewVerifier(GridPins? pins = null) => new(Client, pins ?? NewPins(), Grid.Admins.Known(), TestClock.Current);
+
+    /// <summary>Has pins on the loop, since a sweeper takes its clock from their verifier.</summary>
+    public Task<Outcome<Sweeper>> OpenSweeperAsync(string account) =>
+        Loop.IsOn
+            ? Sweeper.OpenAsync(Client, Identity, account, NewVerifier(), Cancellation)
+            : Sweeper.OpenAsync(Client, Identity, account, Cancellation);
+
+    public async Task SynchroniseAsync(ClusterId cluster) =>
+        Assert.All((await Client.SynchroniseAsync(cluster, Cancellation)).Value.Nodes, node => Assert.Null(node.Refusal));
 
     /// <summary>
     /// A new key, on which the grid's client may call within these rules. In them <c>'</c> is dropped for keys of several holders.
     /// </summary>
     public Task<KeyId> MakeKeyAsync(KeyCustody custody, params string[] rules) =>
-        MakeKeyAsync(custody, PolicyOf(custody, rules.Select(rule => $"{rule} by {Grid.Identity.Certificate.Identity.Name}")));
+        MakeKeyAsync(custody, PolicyOf(custody, rules.Select(rule => $"{rule} by {Identity.Certificate.Identity.Name}")));
 
     /// <summary>The first policy of a key for both chains, which lists the grid's client.</summary>
     public KeyPolicy PolicyOf(KeyCustody custody, IEnumerable<string> rules)
@@ -62,14 +99,14 @@ public sealed class SweepSite : IAsyncLifetime
             new("bitcoin:regtest", "coin", "BTC", 8),
         ];
         var written = rules.Select(rule => PolicyRule.Understand(PathsOf(custody, rule)).Value);
-        return Grid.DefaultPolicy(KeyId.Parse($"swept-{++_keys}")) with
+        return Grid.Admins.KeyPolicy($"swept-{++_keys}") with
         {
             Algorithms = [SigningAlgorithm.EthereumTransaction, SigningAlgorithm.BitcoinTransaction],
             Paths =
             [
                 .. paths.Select(path => PathPattern.TryParse(PathsOf(custody, path), out var one) ? one : throw new FormatException(path)),
             ],
-            Permissions = [KeyGrant.For(Grid.Identity.Certificate, KeyOperations.Sign)],
+            Permissions = [KeyGrant.For(Identity.Certificate, KeyOperations.Sign)],
             Rules = PolicyRules
                 .Create(written, tokens, [], [ApproverGroup.TryParse("desk 1", out var desk) ? desk : throw new FormatException()])
                 .Value,
@@ -78,12 +115,14 @@ public sealed class SweepSite : IAsyncLifetime
 
     public async Task<KeyId> MakeKeyAsync(KeyCustody custody, KeyPolicy policy)
     {
+        // A request lives an hour from this time, and the loop's clock may be further.
+        Grid.Admins.Now = TestClock.Now;
         await (
             custody switch
             {
-                KeyCustody.Copied => Grid.CreateKeyAsync(VaultSite.Cluster, policy, Cancellation),
-                KeyCustody.Dealt => Grid.DealKeyAsync(policy, 2, [.. Grid.Clusters], Cancellation),
-                _ => (Task)Grid.SharedKeys.GenerateAsync(policy, KeyKind.Ecdsa, Grid.SharedKeys.Holders(3, 1), Cancellation),
+                KeyCustody.Copied => Grid.DoAsync(Grid.Admins.CreateKey(policy), policy.ToUtf8()),
+                KeyCustody.Dealt => Grid.DealAsync(2, policy.KeyId.ToString(), policy),
+                _ => GenerateSharedAsync(policy),
             }
         );
         return policy.KeyId;
@@ -107,8 +146,16 @@ public sealed class SweepSite : IAsyncLifetime
 
     public async ValueTask DisposeAsync()
     {
-        if (Grid is not null)
-            await Grid.DisposeAsync();
-        await Faucet.DisposeAsync();
+        Client?.Dispose();
+        Identity?.Dispose();
+        foreach (var part in new IAsyncDisposable?[] { Bitcoin, Chain, Grid }.OfType<IAsyncDisposable>())
+            await part.DisposeAsync();
+    }
+
+    private async Task GenerateSharedAsync(KeyPolicy policy)
+    {
+        NodeId[] holders = [.. Grid.Enclaves.Take(3).Select(enclave => enclave.Node)];
+        var request = Grid.Admins.Generate(policy, KeyKind.Ecdsa, holders);
+        await Grid.DoAsync(request with { Clusters = Clusters, Devices = await Grid.DevicesAsync(holders) }, policy.ToUtf8());
     }
 }

@@ -7,7 +7,7 @@ public sealed partial class SweepTests
 {
     private const string UnknownChain = "cosmos:cosmoshub-4";
 
-    [Theory]
+    [Theory, OnLoop]
     [InlineData(UnknownChain, "unknown chain")]
     [InlineData("bitcoin:mainnet", "doesn't fit its chain's family")]
     public async Task Account_of_one_address_is_not_verified_on_another_familys_chain(string chain, string why)
@@ -36,8 +36,8 @@ public sealed partial class SweepTests
             Path = account.Path,
             FirstBlock = 0,
         };
-        var pins = new GridPins(PinSet.Of(site.Grid.Ceremony.AdminsPolicy.Hash()));
-        var verifier = new GridVerifier(site.Grid.Client, pins, new(site.Grid.Ceremony.Trusted()), TimeProvider.System);
+        var pins = site.NewPins();
+        var verifier = site.NewVerifier(pins);
 
         AssertRefused((await verifier.VerifyOpenedAsync(opening, account, Cancellation)).Refusal);
         Assert.Empty(pins.Current.Accounts);
@@ -53,22 +53,22 @@ public sealed partial class SweepTests
         }
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task Account_of_an_unknown_family_gets_no_sweeper_and_no_payer()
     {
         var account = (await OpenAsync(site, KeyCustody.Copied, Sweeps)).Status;
         var shown = Task.FromResult<Outcome<WalletAccountStatus>>(account with { Chain = UnknownChain });
         var wallet = Liar.Of(site.Wallet, nameof(IWallet.GetAccountAsync), shown);
-        var grid = Liar.Of<IVaultGrid>(site.Grid.Client, $"get_{nameof(IVaultGrid.Wallet)}", wallet);
+        var grid = Liar.Of<IVaultGrid>(site.Client, $"get_{nameof(IVaultGrid.Wallet)}", wallet);
 
-        var sweeper = await Sweeper.OpenAsync(grid, site.Grid.Identity, account.Name, Cancellation);
-        var payer = await OwnCallPayer.OpenAsync(grid, site.Grid.Identity, account.Name, Cancellation);
+        var sweeper = await Sweeper.OpenAsync(grid, site.Identity, account.Name, Cancellation);
+        var payer = await OwnCallPayer.OpenAsync(grid, site.Identity, account.Name, Cancellation);
 
         Assert.Equal(RefusalCode.InputUnsupported, sweeper.Refusal?.Code);
         Assert.Equal(RefusalCode.InputUnsupported, payer.Refusal?.Code);
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task Sweep_of_an_unknown_family_is_not_booked_in_a_statement()
     {
         var account = await DepositedAsync(isBitcoin: false);

@@ -1,5 +1,4 @@
 using VaultGrid.Crypto.Ethereum;
-using VaultGrid.LocalGrid;
 
 namespace VaultGrid.Grains.Tests.Wallets;
 
@@ -10,7 +9,7 @@ public sealed partial class SweepTests
     public async Task Own_call_fills_the_gap_before_its_payment(KeyCustody custody)
     {
         var key = await site.MakeKeyAsync(custody, $"permit transfer to {Stranger} each 1 ETH fee 0.01 ETH");
-        var account = await site.OpenAsync(key, "payer", LocalVaultGrid.ChainName, SweepSite.PathsOf(custody, "m/44'/60'/0'/0/0"));
+        var account = await site.OpenAsync(key, "payer", SweepSite.ChainName, SweepSite.PathsOf(custody, "m/44'/60'/0'/0/0"));
         await site.Chain.FundAsync(EthereumAddress.Parse(account.Address).Value, EtherAmount.WeiPerEther);
         var order = new PaymentOrder
         {
@@ -22,7 +21,7 @@ public sealed partial class SweepTests
         };
         Assert.Null((await site.Wallet.SendAsync(account.Name, order, Cancellation)).Refusal);
         var behind = order with { Id = "behind", FillGaps = true };
-        var paid = (await site.Grid.Client.PayByOwnCallAsync(site.Grid.Identity, account.Name, behind, Cancellation)).Value;
+        var paid = (await site.Client.PayByOwnCallAsync(site.Identity, account.Name, behind, Cancellation)).Value;
         Assert.Equal(PaymentStates.Signed, paid.State);
 
         await site.Wallet.CancelAsync(account.Name, "left", new(), Cancellation);

@@ -1,7 +1,6 @@
 using VaultGrid.Chain.Evm;
 using VaultGrid.Crypto.Bitcoin;
 using VaultGrid.Crypto.Ethereum;
-using VaultGrid.LocalGrid;
 using static VaultGrid.Client.SweepStates;
 using static VaultGrid.Grains.Tests.Wallets.SweptAccount;
 
@@ -16,13 +15,13 @@ public sealed partial class SweepTests
     public async Task Dust_that_fills_a_page_hides_no_later_deposit_of_its_address()
     {
         var (account, alice) = await OpenBitcoinAsync();
-        await site.Faucet.FundAsync(alice, [.. Enumerable.Repeat(6000UL, 256)]);
-        await site.Faucet.FundAsync(alice, Tenth);
+        await site.Bitcoin.FundAsync(alice, [.. Enumerable.Repeat(6000UL, 256)]);
+        await site.Bitcoin.FundAsync(alice, Tenth);
 
         Assert.Equal("0.1", Assert.Single(await account.SweepUntilAsync(Final)).Amount);
     }
 
-    [Theory, InlineData(false), InlineData(true)]
+    [Theory, OnLoop, InlineData(false), InlineData(true)]
     public async Task Sweep_that_has_waited_is_not_ordered_once_it_is_no_longer_worth_its_fee(bool isBitcoin)
     {
         var account = await DepositedAsync(isBitcoin);
@@ -36,7 +35,7 @@ public sealed partial class SweepTests
         await account.SweepUntilAsync(Failed, Final);
     }
 
-    [Theory, InlineData(false), InlineData(true)]
+    [Theory, OnLoop, InlineData(false), InlineData(true)]
     public async Task Sweeper_signs_a_higher_fee_for_its_transfer(bool isBitcoin)
     {
         var account = await DepositedAsync(isBitcoin);
@@ -56,11 +55,11 @@ public sealed partial class SweepTests
         Assert.Equal(paid.Transactions[1].Hash, paid.Hash);
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task Sweep_whose_gas_account_could_not_pay_takes_that_of_a_later_order()
     {
         var account = await OpenAsync(site, KeyCustody.Copied, Sweeps, TopUps);
-        var empty = await site.OpenAsync(account.Status.KeyId!.Value, "empty", LocalVaultGrid.ChainName, "m/44'/60'/2'/0/0");
+        var empty = await site.OpenAsync(account.Status.KeyId!.Value, "empty", SweepSite.ChainName, "m/44'/60'/2'/0/0");
         await account.DepositAsync("alice", "10", isToken: true);
         await account.UntilFinalAsync(1);
 
@@ -69,20 +68,19 @@ public sealed partial class SweepTests
         Assert.Equal(account.Gas.Name, Assert.Single(await account.PassAsync()).TopUp?.Account);
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task Gas_account_of_a_dealt_key_is_verified_at_whichever_cluster_it_is_opened()
     {
         var opening = new AccountOpening
         {
             Name = "at-the-last",
-            Chain = LocalVaultGrid.ChainName,
-            Cluster = site.Grid.Clusters.Last(),
+            Chain = SweepSite.ChainName,
+            Cluster = SweepSite.Clusters.All[^1],
             KeyId = await site.MakeKeyAsync(KeyCustody.Dealt, Sweeps),
             Path = "m/44/60/1/0/0",
         };
         var account = (await site.Wallet.OpenAccountAsync(opening, Cancellation)).Value;
-        var pins = new GridPins(PinSet.Of(site.Grid.Ceremony.AdminsPolicy.Hash()));
-        var verifier = new GridVerifier(site.Grid.Client, pins, new(site.Grid.Ceremony.Trusted()), TimeProvider.System);
+        var verifier = site.NewVerifier();
 
         var elsewhere = account with { Clusters = [VaultSite.Cluster] };
         Assert.NotNull((await verifier.VerifyOpenedAsync(opening, elsewhere, Cancellation)).Refusal);
@@ -93,7 +91,7 @@ public sealed partial class SweepTests
     public async Task Sweeper_does_not_empty_an_account_beside_the_deposit_addresses()
     {
         var account = await OpenAsync(site, KeyCustody.Copied, "permit transfer fee-total 1 ETH in 1d");
-        var other = await site.OpenAsync(account.Status.KeyId!.Value, "other", LocalVaultGrid.ChainName, "m/44'/60'/0'/0/1");
+        var other = await site.OpenAsync(account.Status.KeyId!.Value, "other", SweepSite.ChainName, "m/44'/60'/0'/0/1");
         await site.Chain.FundAsync(AddressOf(other.Address), EtherAmount.WeiPerEther, Cancellation);
 
         Assert.Contains("no deposit address", await PassOffAsync(account.Status, other, "0.5"), StringComparison.Ordinal);
@@ -103,7 +101,7 @@ public sealed partial class SweepTests
     public async Task Sweeper_moves_no_bitcoin_but_deposits()
     {
         var (account, _) = await OpenBitcoinAsync();
-        await site.Faucet.FundAsync(BitcoinAddress.Parse(account.Status.Address).Value.Script, Tenth);
+        await site.Bitcoin.FundAsync(BitcoinAddress.Parse(account.Status.Address).Value.Script, Tenth);
         await account.UntilAsync("the node has searched the chain", async () =>
             await site.Wallet.GetBalancesAsync(account.Status.Name, Cancellation) is { Refusal: null, Value.Items: [{ Available: "0.1" }] }
         );
@@ -133,21 +131,21 @@ public sealed partial class SweepTests
             From = payer.Address,
             Path = payer.Path,
             Transfer = payment,
-            Begun = DateTimeOffset.UtcNow,
+            Begun = TestClock.Now,
         };
         var page = Task.FromResult<Outcome<Page<SweepStatus>>>(new Page<SweepStatus>([sweep], null));
         var wallet = Liar.Of(site.Wallet, nameof(IWallet.SweepAsync), page);
-        var grid = Liar.Of<IVaultGrid>(site.Grid.Client, $"get_{nameof(IVaultGrid.Wallet)}", wallet);
-        var sweeper = (await Sweeper.OpenAsync(grid, site.Grid.Identity, swept.Name, Cancellation)).Value;
+        var grid = Liar.Of<IVaultGrid>(site.Client, $"get_{nameof(IVaultGrid.Wallet)}", wallet);
+        var sweeper = (await Sweeper.OpenAsync(grid, site.Identity, swept.Name, Cancellation)).Value;
         return Assert.Single((await sweeper.SweepAsync(new SweepOrder(), Cancellation)).Value).Detail;
     }
 
     private async Task<(SweptAccount Account, LockingScript Alice)> OpenBitcoinAsync()
     {
-        site.Faucet.Node.Need();
+        site.Bitcoin.Need();
         var key = await site.MakeKeyAsync(KeyCustody.Copied, "permit transfer to self fee-total 0.1 BTC in 1d");
         var account = await OfAsync(site, await site.OpenAsync(key, "main", "regtest", "m/84'/1'/0'"), gas: null);
-        await site.Faucet.FundAsync(BitcoinFaucet.Stranger, Tenth);
+        await site.Bitcoin.FundAsync(BitcoinFaucet.Stranger, Tenth);
         return (account, BitcoinAddress.Parse(await account.AddressOfAsync("alice")).Value.Script);
     }
 
@@ -158,7 +156,7 @@ public sealed partial class SweepTests
         if (isBitcoin)
         {
             (account, var alice) = await OpenBitcoinAsync();
-            await site.Faucet.FundAsync(alice, Tenth);
+            await site.Bitcoin.FundAsync(alice, Tenth);
         }
         else
         {

@@ -6,14 +6,16 @@ using static VaultGrid.Grains.Tests.Wallets.SweptAccount;
 
 namespace VaultGrid.Grains.Tests.Wallets;
 
-/// <summary>Sweeps as a sweeper's calls go: through relay, silo and enclaves, onto real chains.</summary>
-public sealed partial class SweepTests(SweepSite site) : IClassFixture<SweepSite>
+/// <summary>Sweeps as a sweeper's calls go: through relay, silo and enclaves, onto the chains.</summary>
+public sealed partial class SweepTests(SweepSite site) : IClassFixture<SweepSite>, IAsyncDisposable
 {
     private const string Stranger = "0x52908400098527886E0F7030069857D2E4169EE7";
 
     private static CancellationToken Cancellation => VaultSite.Cancellation;
 
-    [Theory, InlineData(KeyCustody.Copied), InlineData(KeyCustody.Dealt), InlineData(KeyCustody.Shared)]
+    public ValueTask DisposeAsync() => site.RenewIfFailedAsync();
+
+    [Theory, OnLoop, InlineData(KeyCustody.Copied), InlineData(KeyCustody.Dealt), InlineData(KeyCustody.Shared)]
     public async Task Tokens_get_gas_once_and_reach_the_main_address(KeyCustody custody)
     {
         var account = await OpenAsync(site, custody, Sweeps, TopUps);
@@ -75,7 +77,7 @@ public sealed partial class SweepTests(SweepSite site) : IClassFixture<SweepSite
         Assert.Equal("3", (await account.SweepUntilAsync(Final, Final))[1].Amount);
     }
 
-    [Theory, InlineData(true), InlineData(false)]
+    [Theory, OnLoop, InlineData(true), InlineData(false)]
     public async Task Sweep_to_an_address_of_another_key_is_a_deposit_there(bool isCustomers)
     {
         var other = await OpenAsync(site, KeyCustody.Copied, Sweeps);
@@ -95,7 +97,7 @@ public sealed partial class SweepTests(SweepSite site) : IClassFixture<SweepSite
         Assert.Equal((transfer.Hash, transfer.Amount, DepositStates.Final), (deposit.Hash, deposit.Amount, deposit.State));
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task Killed_silo_and_rival_sweepers_top_up_and_sweep_nothing_twice()
     {
         var account = await OpenAsync(site, KeyCustody.Copied, Sweeps, TopUps);
@@ -105,8 +107,7 @@ public sealed partial class SweepTests(SweepSite site) : IClassFixture<SweepSite
 
         // A sweeper dies before it has signed, and then the silo.
         var begun = (await site.Wallet.SweepAsync(account.Status.Name, account.Order, Cancellation)).Value.Items;
-        await site.Grid.Silo.KillAsync();
-        await site.Grid.StartSiloAsync(Cancellation);
+        await site.Grid.RestartSiloAsync();
         await VaultSite.UntilAsync("the grid is back", async () =>
             (await site.Wallet.ListSweepsAsync(account.Status.Name, new PageQuery(), Cancellation)).Refusal is null
         );
@@ -143,7 +144,7 @@ public sealed partial class SweepTests(SweepSite site) : IClassFixture<SweepSite
         Assert.Equal("10", await account.BalanceAsync(account.Status.Address, site.Gold));
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task Sweep_that_would_revert_is_not_tried_again_without_a_retry()
     {
         var account = await OpenAsync(site, KeyCustody.Copied, "permit transfer fee-total 1 ETH in 1d");
@@ -159,7 +160,7 @@ public sealed partial class SweepTests(SweepSite site) : IClassFixture<SweepSite
         await account.SweepUntilAsync(Failed, Final);
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task Enclaves_sign_no_sweep_beyond_the_fee_total()
     {
         var account = await OpenAsync(site, KeyCustody.Copied, Sweeps.Replace("1 ETH", "0.000000000001 ETH", StringComparison.Ordinal));
@@ -193,7 +194,7 @@ public sealed partial class SweepTests(SweepSite site) : IClassFixture<SweepSite
         Assert.StartsWith("0.99", await account.BalanceAsync(account.Status.Address), StringComparison.Ordinal);
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task Order_that_makes_no_sense_is_refused()
     {
         var (account, other) = (await OpenAsync(site, KeyCustody.Copied, Sweeps), await OpenAsync(site, KeyCustody.Copied, Sweeps));
@@ -219,17 +220,17 @@ public sealed partial class SweepTests(SweepSite site) : IClassFixture<SweepSite
     public async Task Bitcoin_deposits_are_gathered_in_as_few_transactions_as_their_bytes_allow()
     {
         const ulong Coin = BitcoinAmount.SatoshiPerBitcoin / 10;
-        site.Faucet.Node.Need();
+        site.Bitcoin.Need();
         var key = await site.MakeKeyAsync(KeyCustody.Copied, "permit transfer to self fee-total 0.1 BTC in 1d");
         var account = await OfAsync(site, await site.OpenAsync(key, "main", "regtest", "m/84'/1'/0'"), gas: null);
-        await site.Faucet.FundAsync(BitcoinFaucet.Stranger, Coin);
+        await site.Bitcoin.FundAsync(BitcoinFaucet.Stranger, Coin);
         var alice = BitcoinAddress.Parse(await account.AddressOfAsync("alice")).Value.Script;
         var bob = BitcoinAddress.Parse(await account.AddressOfAsync("bob")).Value.Script;
-        await site.Faucet.FundAsync(alice, Coin, Coin, 6000);
+        await site.Bitcoin.FundAsync(alice, Coin, Coin, 6000);
 
         // Two of these fill a PSBT.
         TransactionOutput[] large = [new(Coin, bob.Bytes), BitcoinFaucet.Padding(200_000)];
-        await site.Faucet.MineTransactionsAsync([large, large, large]);
+        await site.Bitcoin.Faucet.MineTransactionsAsync([large, large, large]);
         await account.UntilFinalAsync(6);
 
         var sweeps = await account.SweepUntilAsync(Final, Final);

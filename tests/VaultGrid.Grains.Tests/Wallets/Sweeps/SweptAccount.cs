@@ -1,7 +1,6 @@
 using VaultGrid.Chain;
 using VaultGrid.Chain.Evm;
 using VaultGrid.Crypto.Ethereum;
-using VaultGrid.LocalGrid;
 
 namespace VaultGrid.Grains.Tests.Wallets;
 
@@ -24,14 +23,14 @@ internal sealed class SweptAccount(SweepSite site, WalletAccountStatus status, W
 
     public static async Task<SweptAccount> OpenAsync(SweepSite site, KeyCustody custody, KeyId key)
     {
-        var main = await site.OpenAsync(key, "main", LocalVaultGrid.ChainName, SweepSite.PathsOf(custody, "m/44'/60'/0'/0/0"));
-        var gas = await site.OpenAsync(key, "gas", LocalVaultGrid.ChainName, SweepSite.PathsOf(custody, "m/44'/60'/1'/0/0"));
+        var main = await site.OpenAsync(key, "main", SweepSite.ChainName, SweepSite.PathsOf(custody, "m/44'/60'/0'/0/0"));
+        var gas = await site.OpenAsync(key, "gas", SweepSite.ChainName, SweepSite.PathsOf(custody, "m/44'/60'/1'/0/0"));
         await site.Chain.FundAsync(AddressOf(gas.Address), EtherAmount.WeiPerEther, Cancellation);
         return await OfAsync(site, main, gas);
     }
 
     public static async Task<SweptAccount> OfAsync(SweepSite site, WalletAccountStatus main, WalletAccountStatus? gas) =>
-        new(site, main, gas, (await Sweeper.OpenAsync(site.Grid.Client, site.Grid.Identity, main.Name, Cancellation)).Value);
+        new(site, main, gas, (await site.OpenSweeperAsync(main.Name)).Value);
 
     public static EthereumAddress AddressOf(string address) => EthereumAddress.Parse(address).Value;
 
@@ -82,7 +81,7 @@ internal sealed class SweptAccount(SweepSite site, WalletAccountStatus status, W
     public async Task<string> BalanceAsync(string address, Asset? token = null) =>
         EtherAmount.Scale((await site.Chain.Client.BalanceAsync(AddressOf(address), token)).Value, token?.Decimals ?? 18);
 
-    public Task MineAsync() => gas is null ? site.Faucet.MineAsync() : site.Chain.MineAsync(2, Cancellation);
+    public Task MineAsync() => gas is null ? site.Bitcoin.MineAsync() : site.Chain.MineAsync(2, Cancellation);
 
     public async Task UntilAsync(string what, Func<Task<bool>> isSo)
     {
