@@ -13,7 +13,7 @@ public sealed class DatabaseFailoverTests
     [Fact]
     public async Task Every_payee_has_its_amount_once_after_a_lagging_replica_is_promoted_under_callers_that_retry()
     {
-        Assert.SkipWhen(PostgresServer.Programs is null, "PostgreSQL is not installed");
+        Assert.SkipWhen(PostgresServer.Programs is null, "PostgreSQL is not installed (eng/setup test)");
         using var patience = CancellationTokenSource.CreateLinkedTokenSource(VaultSite.Cancellation);
         patience.CancelAfter(TimeSpan.FromMinutes(10));
         var token = patience.Token;

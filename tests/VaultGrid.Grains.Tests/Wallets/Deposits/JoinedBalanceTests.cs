@@ -4,6 +4,7 @@ using VaultGrid.Testing.Chains;
 namespace VaultGrid.Grains.Tests.Wallets;
 
 /// <summary>Whatever a node says once, or by habit, no address is credited more than it got, and nothing is missed in silence.</summary>
+[Long]
 public sealed class JoinedBalanceTests
 {
     [Theory]

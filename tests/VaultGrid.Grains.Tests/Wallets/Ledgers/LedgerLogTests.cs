@@ -3,6 +3,7 @@ using VaultGrid.Grains.Wallets;
 namespace VaultGrid.Grains.Tests.Wallets;
 
 /// <summary>The log that the holders' files make, under databases that know nothing of each other.</summary>
+[Long]
 public sealed class LedgerLogTests
 {
     private static readonly WalletNote Note = new SeededNote { Account = "hot" };
