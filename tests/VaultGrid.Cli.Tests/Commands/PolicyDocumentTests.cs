@@ -9,7 +9,7 @@ public sealed class PolicyDocumentTests
     [Fact]
     public void The_documented_treasury_is_a_file_of_rules()
     {
-        var rules = RuleFile.Parse(Page.Named("build/rules.md").Blocks()[0].Text, "docs/build/rules.md");
+        var rules = RuleFile.Parse(Page.Named("build/rules.md").Blocks().First(block => !block.StartsGrid).Text, "docs/build/rules.md");
         Assert.Equal(3, rules.Rules.Length);
         Assert.Equal(rules.Rules, RuleFile.Parse(RuleFile.Write(rules), "written").Rules);
         Assert.Contains(rules.Rules, rule => rule.Callers.Contains("local"));
