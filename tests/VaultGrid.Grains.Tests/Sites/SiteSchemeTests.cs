@@ -5,7 +5,6 @@ namespace VaultGrid.Grains.Tests.Sites;
 
 /// <summary>What holds across sites for every scheme. The kinds that differ only in their curve run with <c>SOAK=1</c>.</summary>
 [Collection(nameof(TestSites))]
-[OnLoop]
 public sealed class SiteSchemeTests(TestSites sites) : IAsyncDisposable
 {
     private static readonly int[] All = [1, 2, 3, 4];
@@ -23,7 +22,7 @@ public sealed class SiteSchemeTests(TestSites sites) : IAsyncDisposable
         await sites.CleanUpAsync();
     }
 
-    [Theory, MemberData(nameof(Kinds))]
+    [Theory, OnLoop, MemberData(nameof(Kinds))]
     public async Task Prepared_use_takes_one_round_trip_to_one_other_site(KeyKind kind)
     {
         var key = await MakeAsync("prepared", kind);
@@ -82,7 +81,7 @@ public sealed class SiteSchemeTests(TestSites sites) : IAsyncDisposable
         Assert.All(answers, answer => Assert.Null(answer.Refusal));
     }
 
-    [Theory, MemberData(nameof(Kinds))]
+    [Theory, OnLoop, MemberData(nameof(Kinds))]
     public async Task Site_that_answers_pings_and_nothing_else_is_passed_over(KeyKind kind)
     {
         var key = await MakeAsync("hanging", kind);
@@ -121,7 +120,7 @@ public sealed class SiteSchemeTests(TestSites sites) : IAsyncDisposable
         }
     }
 
-    [Theory, MemberData(nameof(Kinds))]
+    [Theory, OnLoop, MemberData(nameof(Kinds))]
     public async Task Site_that_lies_in_any_answer_fails_no_use(KeyKind kind)
     {
         // Without penalties the liar keeps its turns.

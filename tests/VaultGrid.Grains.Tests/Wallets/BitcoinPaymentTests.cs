@@ -38,7 +38,7 @@ public sealed class BitcoinPaymentTests(WalletSite site) : WalletTests(site)
         Assert.Equal((2 - fees, "0"), (await ReceivedAsync(account), (await account.BalancesAsync())[0].Amount));
     }
 
-    [Fact, OnLoop]
+    [Fact]
     public async Task A_key_that_four_nodes_share_pays_through_a_node_that_is_down_and_a_lost_block()
     {
         var policy = Site.Policy("frost", mark: "") with { Algorithms = [SigningAlgorithm.BitcoinTransaction] };

@@ -24,7 +24,7 @@ public sealed class ChaosTests(ITestOutputHelper output)
 #pragma warning disable CA5394 // reproducible faults, not a secret
         var random = new Random(seed);
         await using var grid = await LocalVaultGrid.BringUpAsync(
-            new LocalGridOptions { Settings = PatientSilos.Settings },
+            ChaosSettings.Rounds is null ? new LocalGridOptions { Settings = PatientSilos.Settings } : new LocalGridOptions(),
             KeyId.Parse("treasury"),
             TimeProvider.System,
             Token

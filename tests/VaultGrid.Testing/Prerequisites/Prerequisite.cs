@@ -32,7 +32,7 @@ public sealed record Prerequisite(string Name, string Remedy, string Symptom, bo
             new("SoftHSM2", Setup, @"libsofthsm2\.so", OperatingSystem.IsLinux() && SoftHsm.Module is not null),
             new("the PKCS#11 headers", Setup, @"pkcs11\.h", Directory.Exists("/usr/include/p11-kit-1")),
             InCheckout("eng/anvil/node_modules", Setup, "needs Foundry's anvil|@foundry-rs/anvil"),
-            InCheckout("tests/node_modules", Setup, "Cannot find (package|module) '[^./]|/node_modules"),
+            InCheckout("tests/node_modules", Setup, "Cannot find (package|module) '[^./]|(?<!anvil|hardhat|typescript)/node_modules"),
             InCheckout("src/sdk/typescript/node_modules", Setup, "tsc: not found"),
             InCheckout("bin/vaultgrid", "make build", "bin/vaultgrid: No such file"),
             InCheckout("bin/libvaultgrid-pkcs11.so", "make build", @"libvaultgrid-pkcs11\.so"),

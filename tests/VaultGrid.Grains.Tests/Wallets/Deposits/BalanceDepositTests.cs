@@ -6,10 +6,9 @@ using static VaultGrid.Client.DepositStates;
 namespace VaultGrid.Grains.Tests.Wallets;
 
 /// <summary>No coin is credited that an address's balance doesn't show, and what it shows can be credited.</summary>
-[OnLoop]
 public sealed class BalanceDepositTests(WalletSite site) : AnvilDepositTests(site)
 {
-    [Theory, InlineData(true), InlineData(false)]
+    [Theory, OnLoop, InlineData(true), InlineData(false)]
     public async Task A_trace_that_says_more_than_the_balance_gained_credits_only_the_gain(bool hasStates)
     {
         var (account, alice) = await OpenAsync();
@@ -29,7 +28,7 @@ public sealed class BalanceDepositTests(WalletSite site) : AnvilDepositTests(sit
         Assert.Equal(2, (await RescanAsync(account, block)).Count);
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task A_withdrawal_that_moves_no_coin_credits_nothing_whatever_the_profile_says()
     {
         var (account, alice) = await OpenAsync();
@@ -60,7 +59,7 @@ public sealed class BalanceDepositTests(WalletSite site) : AnvilDepositTests(sit
         Assert.Empty(await AlarmsAsync(account, "balance"));
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task After_an_outage_a_node_with_only_recent_states_shows_deposits_that_were_spent_since()
     {
         var (account, alice) = await OpenAsync();
@@ -82,7 +81,7 @@ public sealed class BalanceDepositTests(WalletSite site) : AnvilDepositTests(sit
         Assert.Empty(await AlarmsAsync(account, "balance"));
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task A_past_that_the_accounts_own_address_had_before_it_was_watched_gives_a_false_trace_no_room()
     {
         var (account, _) = await OpenAsync();
@@ -97,7 +96,7 @@ public sealed class BalanceDepositTests(WalletSite site) : AnvilDepositTests(sit
         Assert.Equal("1", (await UntilAsync(account, Final))[0].Amount);
     }
 
-    [Theory, InlineData(true), InlineData(false)]
+    [Theory, OnLoop, InlineData(true), InlineData(false)]
     public async Task Coin_beside_all_calls_is_named_by_a_reconciliation_and_booked_once_by_a_rescan(bool hasStates)
     {
         var (account, alice) = await OpenAsync();
@@ -121,7 +120,7 @@ public sealed class BalanceDepositTests(WalletSite site) : AnvilDepositTests(sit
         Assert.Equal(ReconciliationStates.Balanced, (await ReconcileAsync(account)).State);
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task Coin_that_was_booked_as_a_surplus_is_not_credited_again_by_a_late_trace()
     {
         var (account, alice) = await OpenAsync();
@@ -138,7 +137,7 @@ public sealed class BalanceDepositTests(WalletSite site) : AnvilDepositTests(sit
         Assert.Equal([booked], await DepositsAsync(account));
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task A_first_reconciliation_takes_no_uncredited_coin_for_an_opening_balance()
     {
         var (account, alice) = await OpenAsync();

@@ -184,7 +184,7 @@ public sealed partial class ScreeningTests
         Assert.NotNull((await account.PayAsync(order)).Hash);
     }
 
-    [Fact, OnLoop]
+    [Fact]
     public async Task Cancelled_payment_leaves_the_screeners_list()
     {
         await using var account = await ScreenedAccount.OpenAsync(screening, KeyCustody.Copied);

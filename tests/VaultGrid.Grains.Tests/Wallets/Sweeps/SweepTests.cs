@@ -97,8 +97,12 @@ public sealed partial class SweepTests(SweepSite site) : IClassFixture<SweepSite
         Assert.Equal((transfer.Hash, transfer.Amount, DepositStates.Final), (deposit.Hash, deposit.Amount, deposit.State));
     }
 
+    // Only the loop kills the silo, and only PostgreSQL lets the sweepers' statements race.
     [Fact, OnLoop]
-    public async Task Killed_silo_and_rival_sweepers_top_up_and_sweep_nothing_twice()
+    public Task Killed_silo_and_rival_sweepers_top_up_and_sweep_nothing_twice() => Rival_sweepers_after_a_restart_sweep_nothing_twice();
+
+    [Fact]
+    public async Task Rival_sweepers_after_a_restart_sweep_nothing_twice()
     {
         var account = await OpenAsync(site, KeyCustody.Copied, Sweeps, TopUps);
         foreach (var customer in (string[])["alice", "bob", "carol"])
