@@ -6,6 +6,7 @@ using VaultGrid.Relay.Tests.Grid;
 namespace VaultGrid.Relay.Tests;
 
 /// <summary>Relays that no network connects: what is late, comes again or is hostile.</summary>
+[Long]
 public sealed class ChannelTests : IAsyncLifetime
 {
     private readonly TestAuthorities _authorities = new();

@@ -4,6 +4,7 @@ using VaultGrid.Relay.Tests.Grid;
 namespace VaultGrid.Relay.Tests;
 
 /// <summary>A client keeps its lists and its certificate current by itself, under the Root that it has pinned.</summary>
+[Long]
 public sealed class ClientUpkeepTests : IDisposable
 {
     private readonly TestAuthorities _authorities = new();

@@ -9,6 +9,7 @@ using Proto = VaultGrid.Rpc.V1;
 namespace VaultGrid.Relay.Tests;
 
 /// <summary>Events and webhooks through relays: by REST with waiting, and as a gRPC stream.</summary>
+[Long]
 public sealed class EventTests(RelayFixture fixture) : IClassFixture<RelayFixture>
 {
     private static readonly EventPage Page = Filled.Of<EventPage>() with { Next = "7-a" };

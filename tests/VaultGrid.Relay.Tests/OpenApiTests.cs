@@ -5,6 +5,7 @@ using VaultGrid.Relay.Tests.Grid;
 namespace VaultGrid.Relay.Tests;
 
 /// <summary>The OpenAPI document says what is served, and changes only on purpose.</summary>
+[Long]
 public sealed class OpenApiTests(RelayFixture fixture) : IClassFixture<RelayFixture>
 {
     private static string Frozen => Path.Combine(AppContext.BaseDirectory, "Json", "openapi-v1.json");

@@ -23,7 +23,7 @@ public sealed class PortTests : IAsyncDisposable
     private AgentHost? _host;
     private int _answered;
 
-    [Theory]
+    [Theory, Quick]
     [InlineData(200, Authorised)]
     [InlineData(200, $"Host: [::1]:80\r\nAuthorization: bearer {Token}\r\n")]
     [InlineData(200, "Host: 127.0.0.1:80\r\nAuthorization: Basic bWU6MDEyMzQ1Njc4OWFiY2RlZjAxMjM=\r\n")]
@@ -46,7 +46,7 @@ public sealed class PortTests : IAsyncDisposable
         Assert.Equal(status == 200 ? 1 : 0, _answered);
     }
 
-    [Theory]
+    [Theory, Quick]
     [InlineData(405, $"GET / HTTP/1.1\r\n{Authorised}\r\n")]
     [InlineData(413, $"POST / HTTP/1.1\r\n{Authorised}Content-Length: 9\r\n\r\n")]
     [InlineData(413, $"POST / HTTP/1.1\r\n{Authorised}Transfer-Encoding: chunked\r\n\r\n9\r\n123456789\r\n")]
@@ -59,7 +59,7 @@ public sealed class PortTests : IAsyncDisposable
         Assert.Equal(0, _answered);
     }
 
-    [Fact]
+    [Fact, Quick]
     public async Task Body_of_the_largest_size_arrives_whole()
     {
         var body = RandomNumberGenerator.GetBytes(Echo().BodyLimit);
@@ -71,7 +71,7 @@ public sealed class PortTests : IAsyncDisposable
         Assert.Equal(body, await answer.Content.ReadAsByteArrayAsync());
     }
 
-    [Fact]
+    [Fact, Quick]
     public async Task Front_end_with_credentials_of_its_own_needs_no_token_and_takes_no_web_page()
     {
         var address = await StartAsync(Echo() with { ChecksCredentials = true });
@@ -81,7 +81,7 @@ public sealed class PortTests : IAsyncDisposable
         Assert.StartsWith("HTTP/1.1 403", await SendAsync(address, Head + "Origin: null\r\n\r\n"), StringComparison.Ordinal);
     }
 
-    [Fact]
+    [Fact, Quick]
     public async Task Fault_is_logged_by_its_type_alone()
     {
         var address = await StartAsync(new HttpFrontEnd("test", Loopback, (_, _) => throw new FormatException("a secret")));
@@ -94,7 +94,7 @@ public sealed class PortTests : IAsyncDisposable
         Assert.Equal("warning: test: an internal fault (FormatException)", Assert.Single(_log));
     }
 
-    [Fact]
+    [Fact, Quick]
     public async Task Call_that_takes_too_long_is_ended()
     {
         var address = await StartAsync(new HttpFrontEnd("test", Loopback, (http, _) =>
@@ -110,7 +110,7 @@ public sealed class PortTests : IAsyncDisposable
         );
     }
 
-    [Fact]
+    [Fact, Quick]
     public async Task Port_without_a_credential_or_off_loopback_without_TLS_is_not_opened()
     {
         await using var host = new AgentHost(null, null, _time, _log.Enqueue);
@@ -121,7 +121,7 @@ public sealed class PortTests : IAsyncDisposable
         Assert.True(host.IsEmpty);
     }
 
-    [Fact]
+    [Fact, Quick]
     public async Task Taken_port_is_named()
     {
         using var other = new TcpListener(Loopback);
@@ -134,18 +134,18 @@ public sealed class PortTests : IAsyncDisposable
         Assert.Contains($"can't listen on {other.LocalEndpoint}", fault.Message, StringComparison.Ordinal);
     }
 
-    [Fact]
+    [Fact, Quick]
     public void Token_is_read_as_Windows_saves_it() =>
         Assert.True(AccessToken.Of(Encoding.UTF8.GetBytes($"\uFEFF{Token}\r\n")).Value.Admits($"Bearer {Token}"));
 
-    [Theory]
+    [Theory, Quick]
     [InlineData("")]
     [InlineData("too-short\n")]
     [InlineData("two words that are long enough")]
     public void Weak_token_is_refused(string content) =>
         Refused(RefusalCode.InputMalformed, AccessToken.Of(Encoding.ASCII.GetBytes(content)));
 
-    [Fact]
+    [Fact, Quick]
     public async Task TLS_takes_any_host_name_and_a_renewed_certificate_but_no_broken_one()
     {
         var (certificateFile, keyFile) = (Path.Combine(_folder, "tls.pem"), Path.Combine(_folder, "tls.key"));
@@ -184,7 +184,7 @@ public sealed class PortTests : IAsyncDisposable
         Assert.StartsWith("HTTP/1.1 200", await SendAsync(address, Request, second), StringComparison.Ordinal);
     }
 
-    [Fact]
+    [Fact, Quick]
     public async Task Long_bodies_wait_their_turn_and_short_ones_pass_them()
     {
         const int Long = 2_000_000;

@@ -7,7 +7,7 @@ public sealed class AccessKeysTests
 {
     private const string Secret = "wJalr/K7MDENG+bPxRfiCY#z=";
 
-    [Theory]
+    [Theory, Quick]
     [InlineData($"AKIA1 {Secret}")]
     [InlineData($"# payroll\r\n\r\n  AKIA1\t{Secret}  # since May\r\nAKIA2:{Secret}2\r\n")]
     [InlineData($"Access key ID,Secret access key\rAKIA1,{Secret}\r")]
@@ -27,7 +27,7 @@ public sealed class AccessKeysTests
         }
     }
 
-    [Fact]
+    [Fact, Quick]
     public void Other_setting_of_a_profile_is_no_access_key()
     {
         var text = $"[a]\nendpoint_url: http://127.0.0.1:4599/\naws_access_key_id=AKIA1\naws_secret_access_key={Secret}";
@@ -37,7 +37,7 @@ public sealed class AccessKeysTests
         Assert.Null(keys.SecretOf("endpoint_url"));
     }
 
-    [Theory]
+    [Theory, Quick]
     [InlineData("# nobody\n", "no access key")]
     [InlineData("AKIA1 short", "line 1: a secret has 20")]
     [InlineData($"\n{Secret}", "line 2: an access key's id")]

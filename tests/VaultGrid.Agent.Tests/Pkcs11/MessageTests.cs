@@ -24,7 +24,7 @@ public sealed class MessageTests
         + "01000000"
         + "01";
 
-    [Fact]
+    [Fact, Quick]
     public void A_request_has_frozen_bytes()
     {
         var header = new RequestHeader(RequestKind.Verify, 0x0102030405060708, MechanismType.Ecdsa, 32, 64);
@@ -37,11 +37,11 @@ public sealed class MessageTests
         Assert.Equal(["None", "ListObjects", "Sign", "Verify", "Encrypt", "Decrypt"], Enum.GetNames<RequestKind>());
     }
 
-    [Fact]
+    [Fact, Quick]
     public void An_answer_has_frozen_bytes() =>
         Assert.StartsWith(Answer, Convert.ToHexStringLower(ScriptedAgent.Ok(new byte[64])), StringComparison.Ordinal);
 
-    [Fact]
+    [Fact, Quick]
     public void An_object_has_frozen_bytes()
     {
         var bytes = new ArrayBufferWriter<byte>();
@@ -54,7 +54,7 @@ public sealed class MessageTests
         Assert.Equal(Certificate, Convert.ToHexStringLower(bytes.WrittenSpan));
     }
 
-    [Fact]
+    [Fact, Quick]
     public void A_changed_request_is_refused_or_written_back_the_same() => Fuzz(Request, bytes =>
         {
             if (!RequestHeader.TryRead(bytes, out var header))
@@ -67,7 +67,7 @@ public sealed class MessageTests
             return true;
         });
 
-    [Fact]
+    [Fact, Quick]
     public void A_changed_answer_is_refused_or_within_the_limit() => Fuzz(Answer, bytes =>
         {
             var isRead = AnswerHeader.TryRead(bytes, out var header);
@@ -76,7 +76,7 @@ public sealed class MessageTests
         });
 
     // An exception in the module would end its host.
-    [Fact]
+    [Fact, Quick]
     public void A_changed_list_is_refused_or_readable_to_its_end() =>
         Fuzz(new string('0', 2 * ObjectList.RevisionLength) + Certificate + Certificate, bytes =>
         {

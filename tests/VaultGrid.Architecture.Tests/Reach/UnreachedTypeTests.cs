@@ -3,6 +3,7 @@ using System.Text.RegularExpressions;
 namespace VaultGrid.Architecture.Tests.Reach;
 
 /// <summary>A reader may skip the Obsolete folders (src/README.md, "Code that nothing runs").</summary>
+[Long]
 public sealed class UnreachedTypeTests
 {
     private const string ListFile = "tests/VaultGrid.Architecture.Tests/Reach/unreached-types.txt";

@@ -1,6 +1,7 @@
 namespace VaultGrid.Enclave.Tests;
 
 /// <summary>A node without the key keeps what it has sealed or promised in a resharing, whatever else it is brought.</summary>
+[Long]
 public sealed class NewHolderTests
 {
     private static readonly string[] Old = ["1/1", "1/2", "2/1", "2/2"],

@@ -4,6 +4,7 @@ namespace VaultGrid.Enclave.Tests;
 /// Old holders are bound by the resharing in which they deal: they begin when it can end, and whoever was away or had no share comes in
 /// later.
 /// </summary>
+[Long]
 public sealed class ResharingTests
 {
     private static readonly string[] Old = ["1/1", "1/2", "2/1", "2/2"],

@@ -4,6 +4,7 @@ using VaultGrid.Testing.Tee;
 namespace VaultGrid.Enclave.Tests;
 
 /// <summary>Node 1/1 holds a key, and node 1/2 asks for a copy under a record that demands a TEE.</summary>
+[Long]
 public sealed class DemandedCopyTests : IAsyncDisposable
 {
     private const string Holder = "1/1";

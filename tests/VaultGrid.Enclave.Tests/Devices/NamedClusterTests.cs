@@ -4,6 +4,7 @@ namespace VaultGrid.Enclave.Tests;
 /// A hostile silo with the Cluster CA's key, against copies and records. The cluster has two nodes, a key at the first, and a membership
 /// record of version 1 in its past.
 /// </summary>
+[Long]
 public sealed class NamedClusterTests : IAsyncLifetime
 {
     private static readonly KeyId Treasury = KeyId.Parse("treasury");

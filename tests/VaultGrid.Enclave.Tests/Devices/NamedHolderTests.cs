@@ -5,6 +5,7 @@ namespace VaultGrid.Enclave.Tests;
 /// <summary>
 /// Certified strangers in ceremonies and sessions. Each stranger is a real enclave under a listed number, kept at the record of version 1.
 /// </summary>
+[Long]
 public sealed class NamedHolderTests
 {
     private static readonly string[] AcrossClusters = ["1/1", "1/2", "2/1"];

@@ -3,6 +3,7 @@ using VaultGrid.Model.Certificates;
 namespace VaultGrid.Enclave.Tests;
 
 /// <summary>What relays, silos, strangers and removed HSMs try with Domains and calls.</summary>
+[Long]
 public sealed class HostileDomainTests : IAsyncLifetime
 {
     private readonly DomainGrid _grid = new();

@@ -5,6 +5,7 @@ namespace VaultGrid.Enclave.Tests;
 /// <summary>
 /// Backups of clusters' keys: two administrators together open one for a fresh enclave, on an approved request, and nobody does alone.
 /// </summary>
+[Long]
 public sealed class KeyBackupTests
 {
     private static readonly DerivationPath Account = DerivationPath.Parse("m/44'/60'/0'").Value;

@@ -4,6 +4,7 @@ using VaultGrid.Crypto.Ethereum;
 namespace VaultGrid.Enclave.Tests;
 
 /// <summary>A request that names keepers is signed with any one nonce and never with two, whatever the silo asks for.</summary>
+[Long]
 public sealed class NonceKeeperTests : IAsyncLifetime
 {
     private const ulong Approved = 9;

@@ -4,6 +4,7 @@ using VaultGrid.Protocols.ThresholdEcdsa;
 namespace VaultGrid.Enclave.Tests;
 
 /// <summary>A coordinator that does everything but carry what it was given: typed refusals, and never a second use of a nonce.</summary>
+[Long]
 public sealed class HostileCoordinatorTests() : AccountSessions(clusters: 3, threshold: 2)
 {
     [Fact]

@@ -7,6 +7,7 @@ namespace VaultGrid.Enclave.Tests;
 /// <summary>
 /// A participant whose D key an attacker has: it is named, what it sends is never answered with a secret, and alarms about it last.
 /// </summary>
+[Long]
 public sealed class LyingParticipantTests() : AccountSessions(clusters: 3, threshold: 2)
 {
     private const int CiphertextLength = 2 * 3072 / 8;

@@ -5,6 +5,7 @@ using VaultGrid.Protocols.Sessions;
 namespace VaultGrid.Enclave.Tests;
 
 /// <summary>ECDSA of a shared key between two of its four enclaves, with the test as their coordinator.</summary>
+[Long]
 public sealed class SharedEcdsaTests : IAsyncLifetime
 {
     private static readonly string[] Pair = ["1/1", "2/2"];

@@ -1,6 +1,7 @@
 namespace VaultGrid.Enclave.Tests;
 
 /// <summary>Site 4 divides the holders as coordinator, uses its own holder's words where they help, and falls silent.</summary>
+[Long]
 public sealed class SilentLiarTests : IAsyncLifetime
 {
     private static readonly string[] Honest = SiteGrid.Holders[..3];

@@ -3,6 +3,7 @@ using VaultGrid.Client;
 namespace VaultGrid.Enclave.Tests;
 
 /// <summary>A client with pins believes no single site about a key across sites, and waits for none.</summary>
+[Long]
 public sealed class SiteVerifierTests(SiteGrid sites) : IClassFixture<SiteGrid>
 {
     private static readonly ClusterId[] All = [new(1), new(2), new(3), new(4)];

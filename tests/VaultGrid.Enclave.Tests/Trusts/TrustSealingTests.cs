@@ -3,6 +3,7 @@ using VaultGrid.Model.Certificates;
 namespace VaultGrid.Enclave.Tests;
 
 /// <summary>Who gets a Trust sealed, and who doesn't: each test breaks one thing, and nothing changes.</summary>
+[Long]
 public sealed class TrustSealingTests : IAsyncLifetime
 {
     private readonly DomainGrid _grid = new();

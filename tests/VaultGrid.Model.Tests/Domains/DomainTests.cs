@@ -4,6 +4,7 @@ using VaultGrid.Model.Tests.Trusts;
 
 namespace VaultGrid.Model.Tests.Domains;
 
+[Long]
 public sealed class DomainTests
 {
     private static readonly TrustGrid Grid = TrustGrid.Shared;

@@ -8,6 +8,7 @@ using VaultGrid.Testing.Fuzz;
 namespace VaultGrid.Model.Tests.Families;
 
 /// <summary>What Solana and Tron have in common: files, addresses and policies.</summary>
+[Long]
 public sealed class SignOnlyFamilyTests
 {
     private const string Usdc = "EPjFWdd5AufqSSqeM2qN1xzybapC8G4wEGGkZwyTDt1v";

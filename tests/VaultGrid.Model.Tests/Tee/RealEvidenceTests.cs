@@ -8,6 +8,7 @@ using VaultGrid.Model.Tee;
 namespace VaultGrid.Model.Tests.Tee;
 
 /// <summary>Evidence of real machines, from the test data of public verifiers, under the pinned roots.</summary>
+[Long]
 public sealed class RealEvidenceTests
 {
     // No root is among them.

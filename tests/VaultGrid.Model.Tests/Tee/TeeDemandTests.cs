@@ -7,6 +7,7 @@ using VaultGrid.Testing.Tee;
 namespace VaultGrid.Model.Tests.Tee;
 
 /// <summary>What a demand accepts of genuine evidence, and how it is written.</summary>
+[Long]
 public sealed class TeeDemandTests
 {
     private static readonly string Zeros = Hex.Encode(new byte[48]);

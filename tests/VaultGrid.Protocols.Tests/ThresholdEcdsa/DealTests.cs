@@ -3,6 +3,7 @@ using VaultGrid.Protocols.ThresholdEcdsa;
 
 namespace VaultGrid.Protocols.Tests.ThresholdEcdsa;
 
+[Long]
 public sealed class DealTests
 {
     private static readonly RandomNumberGenerator Random = DealtKeys.Random;

@@ -4,6 +4,7 @@ using VaultGrid.Protocols.ThresholdEcdsa;
 
 namespace VaultGrid.Protocols.Tests.ThresholdEcdsa;
 
+[Long]
 public sealed class SigningTests
 {
     // Every ordered combination up to so many; a sample of the rest, the reversed order among it.

@@ -8,6 +8,7 @@ using Proto = VaultGrid.Rpc.V1;
 namespace VaultGrid.Relay.Tests;
 
 /// <summary>Calls that are malformed, too large or too slow. None reaches the grid.</summary>
+[Long]
 public sealed class GrpcInputTests(RelayFixture fixture) : IClassFixture<RelayFixture>
 {
     private const string Service = "/vaultgrid.v1.Bridge/";

@@ -8,6 +8,7 @@ using VaultGrid.Relay.Tests.Grid;
 namespace VaultGrid.Relay.Tests;
 
 /// <summary>Every method, called by gRPC and by REST: the grid sees the same call, and the caller the same answer.</summary>
+[Long]
 public sealed class GrpcRoundTripTests(RelayFixture fixture) : IClassFixture<RelayFixture>
 {
     private const string Id = "0b5f3c1e-9a67-4c58-8e7f-1d2c3b4a5968";

@@ -5,6 +5,7 @@ using VaultGrid.Tunnels;
 namespace VaultGrid.Remote.Tests;
 
 /// <summary>What the inner part does and refuses, whatever devices and platforms bring it.</summary>
+[Long]
 public sealed class OrderTests : IDisposable
 {
     private static readonly SecretIdentity Phone = Party(2),

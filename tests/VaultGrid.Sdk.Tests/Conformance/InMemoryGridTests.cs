@@ -21,7 +21,7 @@ public sealed class InMemoryGridTests
 
     private IWallet Wallet => _grid.Client.Wallet;
 
-    [Theory]
+    [Theory, Quick]
     [InlineData(false)]
     [InlineData(true)]
     public async Task It_takes_the_place_of_the_real_grid_in_a_host_without_options(bool isAddedFirst)
@@ -42,7 +42,7 @@ public sealed class InMemoryGridTests
         Assert.Equal(HealthStatus.Unhealthy, (await health.CheckHealthAsync(Cancel)).Status);
     }
 
-    [Fact]
+    [Fact, Quick]
     public async Task A_payment_expires_by_the_tests_clock()
     {
         await Wallet.SendAsync(Account, Order("late"), Cancel).Must();
@@ -50,7 +50,7 @@ public sealed class InMemoryGridTests
         Assert.Equal(PaymentStates.Dropped, (await Wallet.GetPaymentAsync(Account, "late", Cancel).Must()).State);
     }
 
-    [Fact]
+    [Fact, Quick]
     public async Task A_reverted_payment_costs_only_its_fee()
     {
         _grid.Approve((await Wallet.SendAsync(Account, Order("doomed"), Cancel).Must()).RequestId!.Value);
@@ -60,7 +60,7 @@ public sealed class InMemoryGridTests
         Assert.Equal("9.999979", (await Wallet.GetBalancesAsync(Account, Cancel).Must()).Items[0].Amount);
     }
 
-    [Fact]
+    [Fact, Quick]
     public async Task A_token_of_the_tests_own_is_paid()
     {
         var contract = _grid.AddToken("EURC", 2);
@@ -69,7 +69,7 @@ public sealed class InMemoryGridTests
         Assert.Equal(("5", contract), (payment.Amount, payment.Contract));
     }
 
-    [Fact]
+    [Fact, Quick]
     public async Task What_it_lacks_is_refused_and_a_tests_mistake_throws()
     {
         Assert.Equal(RefusalCode.InputUnsupported, await _grid.Client.GetRightsAsync(Cancel).Code());
