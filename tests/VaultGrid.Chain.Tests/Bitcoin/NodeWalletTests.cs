@@ -10,6 +10,7 @@ public sealed class NodeWalletTests(BitcoinFaucet faucet) : IClassFixture<Bitcoi
     [Fact]
     public async Task An_examination_names_each_method_that_a_whitelist_lacks_and_makes_no_wallet()
     {
+        faucet.Node.Need();
         await using var node = await NodeProxy.StartAsync(faucet.Node.Url);
         var settings = faucet.Settings(node);
         settings.Retries = 0;

@@ -16,7 +16,7 @@ public sealed class PageTests(ITestOutputHelper output)
             Page.All.Except(Page.All.Where(page => page.Follows is null).SelectMany(page => page.WithSequels())).Select(page => page.Name)
         );
 
-    [Theory(SkipTestWithoutData = true), MemberData(nameof(Pages))]
+    [Theory, MemberData(nameof(Pages))]
     public async Task Page_works_as_written(string name)
     {
         if (await new PageRun(Page.Named(name), Chosen is null ? null : output.WriteLine).FirstFaultAsync() is { } fault)

@@ -20,7 +20,7 @@ public sealed class LibraryTests : IAsyncDisposable
     {
         // In the place of the real one, for this process alone.
         var folder = Directory.CreateDirectory(Path.Combine(_enclave.Root, "lib")).FullName;
-        Assert.SkipUnless(await CompileAsync(source, Path.Combine(folder, name)), "needs a C compiler");
+        Assert.SkipUnless(await CompileAsync(source, Path.Combine(folder, name)), "needs a C compiler (package gcc)");
         _enclave.Variables = new Dictionary<string, string> { ["LD_LIBRARY_PATH"] = folder };
         Assert.Equal(1, await _enclave.TryStartAsync());
         await _enclave.SaidAsync("enclave.fault");
@@ -38,7 +38,7 @@ public sealed class LibraryTests : IAsyncDisposable
             int crypto_core_ed25519_is_valid_point(const unsigned char *p) { return 1; }
             """;
         var folder = Directory.CreateDirectory(Path.Combine(_enclave.Root, "lib")).FullName;
-        Assert.SkipUnless(await CompileAsync(NeverStarts, Path.Combine(folder, "libsodium.so.23")), "needs a C compiler");
+        Assert.SkipUnless(await CompileAsync(NeverStarts, Path.Combine(folder, "libsodium.so.23")), "needs a C compiler (package gcc)");
         _enclave.Variables = new Dictionary<string, string> { ["LD_LIBRARY_PATH"] = folder };
         var starting = _enclave.TryStartAsync();
         await _enclave.SaidAsync("starting");

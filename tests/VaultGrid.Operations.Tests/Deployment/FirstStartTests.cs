@@ -54,7 +54,7 @@ public sealed class FirstStartTests
     [InlineData(LocalProgram.Relay)]
     public async Task A_server_names_a_broken_library_before_anything_else(string program)
     {
-        Assert.SkipUnless(Tool.Has("cc"), "needs a C compiler");
+        Assert.SkipUnless(Tool.Has("cc"), "needs a C compiler (package gcc)");
         var folder = Directory.CreateTempSubdirectory("vg-lib-");
         try
         {

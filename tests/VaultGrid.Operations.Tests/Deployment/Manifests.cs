@@ -26,7 +26,7 @@ internal static class Manifests
     public static async Task<IReadOnlyList<JsonObject>> KustomizeAsync(string folder)
     {
         SkipWithoutTools();
-        var (code, output, error) = await Tool.RunAsync("kubectl", ["kustomize", folder]);
+        var (code, output, error) = await Command.RunAsync("kubectl", ["kustomize", folder]);
         Assert.True(code == 0, error);
         return await ValidAsync(output);
     }
@@ -38,11 +38,11 @@ internal static class Manifests
         return await ValidAsync(output);
     }
 
-    public static Task<(int Code, string Output, string Error)> HelmAsync(params string[] values)
+    public static Task<CommandResult> HelmAsync(params string[] values)
     {
         SkipWithoutTools();
         string[] all = ["images.registry=registry.example/vaultgrid", .. values];
-        return Tool.RunAsync(
+        return Command.RunAsync(
             "helm",
             ["template", Repository.PathOf("k8s", "chart"), "--kube-version=1.30.0", .. all.Select(value => $"--set={value}")]
         );
@@ -53,7 +53,7 @@ internal static class Manifests
     {
         var file = Path.GetTempFileName();
         await File.WriteAllTextAsync(file, text);
-        var (code, output, error) = await Tool.RunAsync("node", ["check.mjs", file], Repository.PathOf("tests", "kubernetes"));
+        var (code, output, error) = await Command.RunAsync("node", ["check.mjs", file], Repository.PathOf("tests", "kubernetes"));
         File.Delete(file);
         return code == 0 ? ([.. JsonNode.Parse(output)!.AsArray().Select(item => item!.AsObject())], "") : ([], error);
     }

@@ -14,10 +14,10 @@ public sealed class OverlayTests : IDisposable
     {
         Manifests.SkipWithoutTools();
         var copy = await CopyAsync();
-        var (code, _, error) = await Tool.RunAsync(Repository.PathOf("eng", "manifests"), [copy]);
+        var (code, _, error) = await Command.RunAsync(Repository.PathOf("eng", "manifests"), [copy]);
         Assert.True(code == 0, error);
 
-        var (differs, differences, _) = await Tool.RunAsync("diff", ["-r", Repository.PathOf("k8s"), copy]);
+        var (differs, differences, _) = await Command.RunAsync("diff", ["-r", Repository.PathOf("k8s"), copy]);
         Assert.True(differs == 0, $"run 'make manifests':\n{differences}");
     }
 
@@ -43,7 +43,7 @@ public sealed class OverlayTests : IDisposable
 
     private async Task<string> CopyAsync()
     {
-        Assert.Equal(0, (await Tool.RunAsync("cp", ["-r", Repository.PathOf("k8s"), _folder])).Code);
+        Assert.Equal(0, (await Command.RunAsync("cp", ["-r", Repository.PathOf("k8s"), _folder])).ExitCode);
         return Path.Combine(_folder, "k8s");
     }
 }

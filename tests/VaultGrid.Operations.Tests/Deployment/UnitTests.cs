@@ -38,13 +38,13 @@ public sealed class UnitTests : IDisposable
     {
         if (!Tool.Has("systemd-analyze"))
             Assert.Skip("systemd-analyze is not installed (package systemd)");
-        var (_, _, error) = await Tool.RunAsync("systemd-analyze", ["verify", "--man=no", $"./{unit}"], _folder);
+        var (_, _, error) = await Command.RunAsync("systemd-analyze", ["verify", "--man=no", $"./{unit}"], _folder);
         var complaints = error
             .Split('\n')
             .Where(line => line.Contains(unit, StringComparison.Ordinal) && !line.Contains("is not executable", StringComparison.Ordinal));
         Assert.Empty(complaints);
 
-        var (code, output, _) = await Tool.RunAsync(
+        var (code, output, _) = await Command.RunAsync(
             "systemd-analyze",
             ["security", "--offline=true", $"--threshold={threshold}", $"./{unit}"],
             _folder

@@ -45,7 +45,7 @@ public sealed class UpdaterTests
         object[] objects = [Relays(relays), .. nodes.Split(" | ").SelectMany((words, index) => Cluster(index + 1, words.Split(' ')))];
         var file = Path.GetTempFileName();
         await File.WriteAllTextAsync(file, JsonSerializer.Serialize(objects));
-        var (code, output, error) = await Tool.RunAsync("jq", ["-f", Repository.PathOf("k8s", "chart", "files", "next-step.jq"), file]);
+        var (code, output, error) = await Command.RunAsync("jq", ["-f", Repository.PathOf("k8s", "chart", "files", "next-step.jq"), file]);
         File.Delete(file);
         Assert.True(code == 0, error);
         return JsonNode.Parse(output)!;

@@ -1,5 +1,3 @@
-using VaultGrid.Operations.Tests.Deployment;
-
 namespace VaultGrid.Operations.Tests.Faults;
 
 /// <summary>The disk of a silo that keeps its state in files is full, and then has room again.</summary>
@@ -19,7 +17,7 @@ public sealed class SiloDiskTests
         Directory.CreateDirectory(state, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
         if (
             !Environment.IsPrivilegedProcess
-            || (await Tool.RunAsync("mount", ["-t", "tmpfs", "-o", "size=16m,mode=0700", "tmpfs", state])).Code != 0
+            || (await Command.RunAsync("mount", ["-t", "tmpfs", "-o", "size=16m,mode=0700", "tmpfs", state])).ExitCode != 0
         )
             Assert.Skip("needs root and the right to mount a small tmpfs");
         try
@@ -33,7 +31,7 @@ public sealed class SiloDiskTests
         finally
         {
             await grid.Silo.DisposeAsync();
-            _ = await Tool.RunAsync("umount", ["--lazy", state]);
+            _ = await Command.RunAsync("umount", ["--lazy", state]);
         }
     }
 

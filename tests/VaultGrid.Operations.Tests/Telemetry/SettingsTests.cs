@@ -1,5 +1,3 @@
-using VaultGrid.Operations.Tests.Deployment;
-
 namespace VaultGrid.Operations.Tests.Telemetry;
 
 /// <summary>Settings of telemetry that make no sense: the silo doesn't start, and says which one it is.</summary>
@@ -16,7 +14,7 @@ public sealed class SettingsTests
     public async Task It_is_told_in_one_sentence(string setting, string sentence)
     {
         var folder = Directory.CreateTempSubdirectory("vg-settings-");
-        var (code, _, error) = await Tool.RunAsync(
+        var (code, _, error) = await Command.RunAsync(
             LocalProgram.Find(LocalProgram.Silo),
             [
                 "run",

@@ -28,10 +28,11 @@ public sealed record Prerequisite(string Name, string Remedy, string Symptom, bo
     private static IEnumerable<Prerequisite> All() =>
         [
             .. Programs.Split(' ', '\n').Select(Program),
-            new("PostgreSQL", Setup, "PostgreSQL.* not installed", PostgresServer.Programs is not null),
+            new("PostgreSQL", "eng/setup quick", "PostgreSQL.* not installed", PostgresServer.Programs is not null),
             new("SoftHSM2", Setup, @"libsofthsm2\.so", OperatingSystem.IsLinux() && SoftHsm.Module is not null),
             new("the PKCS#11 headers", Setup, @"pkcs11\.h", Directory.Exists("/usr/include/p11-kit-1")),
-            InCheckout("eng/anvil/node_modules", Setup, "needs Foundry's anvil|@foundry-rs/anvil"),
+            new("the headers of libsrtp2", Setup, @"srtp\.h", Directory.Exists("/usr/include/srtp2")),
+            InCheckout("eng/anvil/node_modules", "eng/setup chain", "needs Foundry's anvil|@foundry-rs/anvil"),
             InCheckout("tests/node_modules", Setup, "Cannot find (package|module) '[^./]|(?<!anvil|hardhat|typescript)/node_modules"),
             InCheckout("src/sdk/typescript/node_modules", Setup, "tsc: not found"),
             InCheckout("bin/vaultgrid", "make build", "bin/vaultgrid: No such file"),

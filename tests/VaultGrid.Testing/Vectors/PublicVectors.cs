@@ -5,7 +5,7 @@ namespace VaultGrid.Testing;
 
 /// <summary>
 /// Finds the public test vectors: the folder that VAULTGRID_VECTORS names, else <c>../shared/vectors</c> beside the checkout.
-/// Where neither exists the test is skipped, with the reason; where one exists, a missing file fails.
+/// A test is skipped, with the reason, where its set has no subfolder there. A file that is missing from a set fails.
 /// </summary>
 public static class PublicVectors
 {
@@ -27,9 +27,9 @@ public static class PublicVectors
     /// <param name="relative">Such as <c>bip32/vectors.json</c>.</param>
     public static string Path(string relative)
     {
-        var folder = Folder();
-        if (folder is null)
-            Assert.Skip($"No public vectors: get them as tests/vectors/README.md says, and name their folder in {Variable}.");
+        var (folder, set) = (Folder(), relative.Split('/')[0]);
+        if (folder is null || !Directory.Exists(System.IO.Path.Combine(folder, set)))
+            Assert.Skip($"No public vectors of {set}: get them as tests/vectors/README.md says, and name their folder in {Variable}.");
         return System.IO.Path.Combine(folder, relative);
     }
 
