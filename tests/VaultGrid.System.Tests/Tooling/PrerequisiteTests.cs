@@ -3,6 +3,9 @@ namespace VaultGrid.System.Tests.Tooling;
 /// <summary>Runs the explicit tests below in a process that has no programs on its PATH.</summary>
 public sealed class PrerequisiteTests
 {
+    // xUnit also starts and ends the fixtures of explicit tests that it doesn't run.
+    private static bool IsChildProcess => Environment.GetEnvironmentVariable("PATH") == "/nowhere";
+
     [Fact]
     public async Task A_missing_program_skips_the_test_and_names_the_remedy()
     {
@@ -38,7 +41,7 @@ public sealed class PrerequisiteTests
         public async ValueTask InitializeAsync() => Version = await Command.RunAsync("jq", ["--version"]);
 
         // Like most fixtures, this one can't clean up after a failed start.
-        public ValueTask DisposeAsync() => Version is null ? throw new InvalidOperationException("not started") : default;
+        public ValueTask DisposeAsync() => IsChildProcess ? throw new InvalidOperationException("not started") : default;
     }
 
     public sealed class NeedsJqInFixture(JqFixture jq) : IClassFixture<JqFixture>
@@ -55,7 +58,7 @@ public sealed class PrerequisiteTests
 
     public sealed class FailingCleanup : IDisposable
     {
-        public void Dispose() => Assert.Fail("a verdict on the whole run");
+        public void Dispose() => Assert.False(IsChildProcess, "a verdict on the whole run");
     }
 
     public sealed class Fails : IClassFixture<FailingCleanup>
