@@ -13,18 +13,9 @@ internal sealed partial class SharedKeyGrain
             return refusal;
         if (!RequestDocument.Parse(command.Request.Span).Is(out var document, out refusal))
             return refusal;
-        try
-        {
-            return await PerformAtHoldersAsync(command, document, key, cancellationToken);
-        }
-        finally
-        {
-            if (document.Request is ChangePolicyRequest change && Known().Value.PolicyHash == change.Replaces)
-            {
-                _isPolicyInDoubt = true;
-                _rest = 1;
-            }
-        }
+        return document.Request is ChangePolicyRequest
+            ? await _policyChanges.TakeAsync(() => ChangePolicyAsync(command, document, cancellationToken))
+            : await PerformAtHoldersAsync(command, document, key, cancellationToken);
     }
 
     private async Task<Answer<SharesPerformed>> PerformAtHoldersAsync(

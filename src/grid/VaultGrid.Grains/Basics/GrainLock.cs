@@ -1,4 +1,4 @@
-namespace VaultGrid.Grains.Wallets;
+namespace VaultGrid.Grains;
 
 /// <summary>Has some of a reentrant grain's work done one after the other. Used on the turns of one activation.</summary>
 internal sealed class GrainLock

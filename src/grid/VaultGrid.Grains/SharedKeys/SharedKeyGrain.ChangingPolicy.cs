@@ -1,0 +1,51 @@
+namespace VaultGrid.Grains.SharedKeys;
+
+/// <content>
+/// Changes of the policy. A holder takes the first change of its policy that reaches it, so two such changes can divide the holders for
+/// good. They are therefore carried out in turn, and no holder is shown one that is known to have lost.
+/// </content>
+internal sealed partial class SharedKeyGrain
+{
+    private readonly GrainLock _policyChanges = new();
+
+    private static bool IsOvertaken(ChangePolicyRequest change, KnownKey key) =>
+        key.Evidence.Changes.Any(record =>
+            RequestDocument.Parse(record.Request.Span).Is(out var done, out _)
+            && done.Request is ChangePolicyRequest rival
+            && rival.Replaces == change.Replaces
+            && rival.NextPolicy != change.NextPolicy
+        );
+
+    private async Task<Answer<SharesPerformed>> ChangePolicyAsync(
+        PerformOnShares command,
+        RequestDocument document,
+        CancellationToken cancellationToken
+    )
+    {
+        cancellationToken.ThrowIfCancellationRequested();
+        var change = (ChangePolicyRequest)document.Request;
+        try
+        {
+            // Across sites, AwaitTurnAsync does this.
+            if (_isPolicyInDoubt && !IsAcrossSites(Known().Value))
+                await OfferPoliciesAsync(await CatchUpAsync(Known().Value, cancellationToken), cancellationToken);
+
+            var key = Known().Value;
+            if (!IsAcrossSites(key) && IsOvertaken(change, key))
+            {
+                var why = $"the request is under a policy of '{key.Birth.KeyId}' that policy {key.Policy.Number} has replaced";
+                return new Refusal(RefusalCode.PolicySuperseded, $"{why}; make a new one");
+            }
+
+            return await PerformAtHoldersAsync(command, document, key, cancellationToken);
+        }
+        finally
+        {
+            if (Known().Value.PolicyHash == change.Replaces)
+            {
+                _isPolicyInDoubt = true;
+                _rest = 1;
+            }
+        }
+    }
+}
