@@ -9,7 +9,7 @@ export CONFIGURATION
 # Analyzers take as long as the compiler. ANALYZE=1 runs them, as .ci/run does; so do editors and a plain `dotnet build`.
 export RunAnalyzers := $(if $(filter 1,$(ANALYZE)),true,false)
 
-.PHONY: help format lint build programs demo device enclave image test-image docs footprint counts picture precompiled test test-grids test-slow test-all conformance simulate chaos silos sites manifests kubernetes systemd fuzz mutate bench timing up install packages typescript clean setup
+.PHONY: help format lint build programs demo device enclave image test-image docs footprint counts picture precompiled test test-grids test-slow test-all conformance simulate chaos silos sites manifests kubernetes systemd fuzz mutate mistakes bench timing up install packages typescript clean setup
 .DEFAULT_GOAL := help
 
 help: ## say what there is
@@ -134,6 +134,10 @@ fuzz: ## throw bytes at every parser for HOURS hours (1); what it finds lands in
 mutate: ## change the code of Model and of the enclave's checks, and see whether a test notices
 	@eng/setup test
 	@eng/mutate
+
+mistakes: ## switch on each listed mistake in the guards of money and the protocols, and name the test that notices (ONLY=words picks some)
+	@eng/setup test
+	@node eng/mistakes/main.mjs $(if $(ONLY),"$(ONLY)")
 
 bench: build ## measure against raw cryptography; results land in benchmarks/results
 	@eng/bench

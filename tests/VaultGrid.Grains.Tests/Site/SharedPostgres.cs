@@ -10,11 +10,11 @@ namespace VaultGrid.Grains.Tests;
 /// <summary>The one PostgreSQL of a test run, started by the first test that asks, with a database for each.</summary>
 public sealed class SharedPostgres : IAsyncDisposable
 {
-    private static readonly Lazy<Task<PostgresServer>> Server = new(() => PostgresServer.StartAsync());
+    private static Lazy<Task<PostgresServer>> s_server = Unstarted();
     private static int s_databases;
 
     internal static async Task<string> CreateDatabaseAsync() =>
-        await (await Server.Value).CreateDatabaseAsync(
+        await (await s_server.Value).CreateDatabaseAsync(
             string.Create(CultureInfo.InvariantCulture, $"grains_{Interlocked.Increment(ref s_databases)}")
         );
 
@@ -28,7 +28,11 @@ public sealed class SharedPostgres : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        if (Server.IsValueCreated)
-            await (await Server.Value).DisposeAsync();
+        // `make mistakes` has many runs in one process.
+        var server = Interlocked.Exchange(ref s_server, Unstarted());
+        if (server.IsValueCreated)
+            await (await server.Value).DisposeAsync();
     }
+
+    private static Lazy<Task<PostgresServer>> Unstarted() => new(() => PostgresServer.StartAsync());
 }

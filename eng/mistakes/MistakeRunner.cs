@@ -1,0 +1,87 @@
+using System.Text.RegularExpressions;
+using Xunit.Runner.Common;
+using Xunit.Sdk;
+using Xunit.v3;
+
+namespace VaultGrid.Mistakes;
+
+/// <summary>
+/// The entry point of each test project in the copy that has the mistakes. A line of input has a mistake's name and patterns for test
+/// methods, with tabs between them. It is answered by a line with the result (runner.mjs).
+/// </summary>
+internal sealed class MistakeRunner : IMessageSink
+{
+    private static readonly System.Reflection.Assembly Tests = typeof(MistakeRunner).Assembly;
+    private static readonly TestAssemblyConfiguration Settings = new() { ParallelizeTestCollections = false };
+
+    private string? _running;
+    private string? _failure;
+    private string? _skipReason;
+    private bool _hasPassed;
+
+    private string Result =>
+        _failure is not null ? $"failed\t{_failure}"
+        : _skipReason is not null ? $"undecided\tskipped: {_skipReason}"
+        : _hasPassed ? "passed\t"
+        : "undecided\tno test ran";
+
+    // Not async: on the simulator's loop, a wait for input would take the pool's only thread.
+    public static void Main()
+    {
+        TestContext.SetForInitialization(null, false, false);
+        while (Console.ReadLine()?.Split('\t') is [var mistake, .. var patterns])
+        {
+            Environment.SetEnvironmentVariable("MISTAKE", mistake);
+            var runner = new MistakeRunner();
+            foreach (var pattern in patterns.TakeWhile(_ => runner._failure is null))
+                Task.Run(() => runner.RunAsync(new Regex(pattern))).GetAwaiter().GetResult();
+            Console.WriteLine($"\n{nameof(MistakeRunner)}\t{runner.Result.ReplaceLineEndings(" ")}");
+        }
+
+        // A failed test may have left a thread behind.
+        Environment.Exit(0);
+    }
+
+    /// <summary>Ends the run after the first failure.</summary>
+    public bool OnMessage(IMessageSinkMessage message)
+    {
+        if (message is ITestCaseStarting test)
+            _running = $"{test.TestClassSimpleName}.{test.TestMethodName}";
+        if (message is ITestFailed failed)
+            _failure ??= $"{_running}: {string.Join(' ', failed.Messages)} {failed.StackTraces[0]}";
+        if (message is ITestSkipped skipped)
+            _skipReason = skipped.Reason;
+        _hasPassed |= message is ITestPassed;
+        return _failure is null;
+    }
+
+    private async Task RunAsync(Regex pattern)
+    {
+        var classes = Array.FindAll(Tests.GetExportedTypes(), type => type.GetMethods().Any(method => IsChosen(type, method.Name)));
+        var assembly = new AssemblyFor(classes);
+        var cases = new List<IXunitTestCase>();
+        await using var discoverer = new XunitTestFrameworkDiscoverer(assembly);
+        await discoverer.Find(Collect, TestFrameworkOptions.ForDiscovery(Settings), classes);
+        await using var executor = new XunitTestFrameworkExecutor(assembly);
+        await executor.RunTestCases(cases, this, TestFrameworkOptions.ForExecution(Settings), CancellationToken.None);
+
+        bool IsChosen(Type type, string method) => pattern.IsMatch($"{type.FullName}.{method}");
+
+        ValueTask<bool> Collect(ITestCase found)
+        {
+            if (found is IXunitTestCase test && IsChosen(test.TestClass.Class, test.TestMethodName))
+                cases.Add(test);
+            return ValueTask.FromResult(true);
+        }
+    }
+
+    /// <summary>Starts a project's shared grid only for classes that take fixtures, since it starts anew for each mistake.</summary>
+    private sealed class AssemblyFor(Type[] classes) : XunitTestAssembly(Tests), IXunitTestAssembly
+    {
+        IReadOnlyCollection<Type> IXunitTestAssembly.AssemblyFixtureTypes => [.. AssemblyFixtureTypes.Where(IsNeeded)];
+
+        private bool IsNeeded(Type fixture) =>
+            !fixture.IsAssignableTo(typeof(IAsyncLifetime))
+            || classes.SelectMany(type => type.GetConstructors()).Any(constructor => constructor.GetParameters().Length > 0);
+    }
+}
