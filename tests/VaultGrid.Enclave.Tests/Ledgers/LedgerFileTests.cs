@@ -123,6 +123,7 @@ public sealed class LedgerFileTests : IAsyncLifetime
         File.WriteAllBytes(Hot, File.ReadAllBytes(Hot)[..length]);
 
         await _node.RefusesAsync(RefusalCode.StoreTampered, new AppendLedgerCall("hot", default, []));
+        Assert.Equal(length, new FileInfo(Hot).Length);
     }
 
     [Theory, InlineData(""), InlineData("../hot"), InlineData("a b")]

@@ -21,7 +21,7 @@ public sealed class LyingHolderTests
         _database.Restart();
     }
 
-    public static MatrixTheoryData<string, bool> Lies => new(["note", "term", "claim", "rewrite", "gap"], [false, true]);
+    public static MatrixTheoryData<string, bool> Lies => new(["note", "pages", "term", "claim", "rewrite", "gap"], [false, true]);
 
     [Theory, MemberData(nameof(Lies))]
     public void What_a_holder_makes_up_is_never_taken_and_stops_nothing(string lie, bool isEmptied)
@@ -107,6 +107,10 @@ public sealed class LyingHolderTests
         {
             case "note":
                 Forge(LedgerRecord.Of(_firm with { Number = _firm.Number + 1 }, other, LedgerDatabase.Serializer));
+                break;
+            case "pages":
+                for (var later = 1; later <= 6; later++)
+                    Forge(LedgerRecord.Of(_firm with { Number = _firm.Number + later }, other, LedgerDatabase.Serializer));
                 break;
             case "term":
                 var founding = NotesOf(_liar)[0].ToNote(LedgerDatabase.Serializer);

@@ -56,6 +56,78 @@ public sealed class NotedPaymentsTests
             );
     }
 
+    [Fact]
+    public void A_row_says_a_drop_only_with_the_same_order_and_fate_and_the_graver_fate_stands()
+    {
+        PaymentFate[] fates = [PaymentFate.Freed, PaymentFate.Dropped, PaymentFate.Abandoned];
+        foreach (var (stored, noted) in fates.SelectMany(_ => fates, (stored, noted) => (stored, noted)))
+        {
+            Assert.Equal(stored == noted, Dropped(stored).Says(Dropped(noted)));
+            Assert.Equal(stored < noted, NotedPayments.After(Dropped(stored), Dropped(noted)) is not null);
+            Assert.False((Dropped(stored) with { Number = 2 }).Says(Dropped(noted)));
+            Assert.False(Signed(null, nonce: 1).Says(Dropped(noted)));
+        }
+    }
+
+    [Fact]
+    public void A_transaction_contests_only_a_row_that_is_signed_in_another_place_or_has_ended_for_good()
+    {
+        var noted = Signed("0xa", nonce: 1).AsSent("0xa");
+        var rival = Signed("0xb", nonce: 1);
+        Payment[] agreeing = [rival, Signed(null, nonce: 2), Dropped(PaymentFate.Freed), noted with { State = PaymentState.Final }];
+        Payment[] contesting =
+        [
+            rival with
+            {
+                Nonce = 2,
+            },
+            rival with
+            {
+                Order = Hash256.Sha256([1]),
+            },
+            rival with
+            {
+                State = PaymentState.Final,
+            },
+            noted with
+            {
+                State = PaymentState.Dropped,
+            },
+        ];
+
+        Assert.All(agreeing, stored => Assert.False(stored.Contests(noted)));
+        Assert.All(contesting, stored => Assert.True(stored.Contests(noted)));
+        Assert.False((rival with { Nonce = null }).Contests(noted with { Nonce = null }));
+        Assert.True((rival with { Nonce = null, Ordered = rival.Ordered.AddHours(1) }).Contests(noted with { Nonce = null }));
+    }
+
+    [Fact]
+    public void A_note_overrules_no_block_no_abandonment_and_no_later_order()
+    {
+        var sent = Signed("0xa", nonce: 1).AsSent("0xa");
+        var later = Signed(null, nonce: 1) with { Number = 2, Ordered = sent.Ordered.AddHours(1) };
+
+        Assert.Null(NotedPayments.After(sent with { Receipt = SamplePayments.Receipt }, Dropped(PaymentFate.Dropped)));
+        Assert.Null(NotedPayments.After(sent with { State = PaymentState.Dropped, IsAbandoned = true }, sent));
+        Assert.Null(NotedPayments.After(later, Dropped(PaymentFate.Freed)));
+        Assert.NotNull(NotedPayments.After(later, Dropped(PaymentFate.Dropped)));
+        Assert.NotNull(NotedPayments.After(sent with { State = PaymentState.Dropped }, sent));
+    }
+
+    [Fact]
+    public void A_noted_end_is_taken_once_by_a_row_that_has_its_transaction()
+    {
+        var sent = Signed("0xa", nonce: 1).AsSent("0xa");
+        var final = sent with { State = PaymentState.Final, Receipt = SamplePayments.Receipt };
+
+        Assert.Equal(PaymentState.Final, NotedPayments.AfterEnd(sent, final)?.State);
+        Assert.Null(NotedPayments.AfterEnd(final, final));
+        Assert.Null(NotedPayments.AfterEnd(Signed("0xb", nonce: 1), final));
+        Assert.Null(NotedPayments.AfterEnd(sent with { State = PaymentState.Dropped }, final));
+    }
+
+    private static Payment Dropped(PaymentFate fate) => Signed(null, nonce: 1).RecoveredAsDropped(fate, "it has expired");
+
     private static Payment Signed(string? hash, ulong nonce) =>
         new()
         {
