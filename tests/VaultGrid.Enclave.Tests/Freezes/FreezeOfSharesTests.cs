@@ -68,6 +68,18 @@ public sealed class FreezeOfSharesTests : IAsyncLifetime
         Assert.Equal(isCoverRemoved, (await _grid["2/2"].AskAsync(new FreezesCall())).IsEmpty);
     }
 
+    [Fact]
+    public async Task Freezes_of_clients_and_of_the_key_are_kept_side_by_side()
+    {
+        await GenerateAsync(KeyKind.Ed25519, KeyOperations.Sign);
+
+        await FreezeAsync("leaked");
+        await FreezeAsync(client: null);
+        await FreezeAsync("other");
+
+        Assert.Equal([null, "leaked", "other"], (await _grid["1/1"].AskAsync(new FreezesCall())).All.Select(freeze => freeze.Mark.Client));
+    }
+
     private async Task GenerateAsync(KeyKind kind, KeyOperations may) =>
         _birth = await _grid
             .Generate(kind, policy: _grid.Policy(kind, permissions: [_leaked.May(may), _other.May(may)]), nodes: Holders)

@@ -187,6 +187,16 @@ public sealed class ScreenedSigningTests : IAsyncLifetime
         await RefusesAsync(RefusalCode.ScreeningWaits, Asked(Transaction(nonce: 1), isOwnCall: true, cleared));
     }
 
+    [Fact]
+    public async Task Frozen_screener_clears_nothing()
+    {
+        await CreateAsync(isShared: false);
+
+        await _site["1/1"].AskAsync(new FreezeCall(Grid.Admins[0].Freeze(_key.Hash, "screen")));
+
+        await RefusesAsync(RefusalCode.KeyFrozen, Asked(Transaction(), isOwnCall: true, Clear(Transaction())));
+    }
+
     private static SigningSubject.EthereumTransaction Transaction(
         ulong wei = 1,
         ulong nonce = 0,

@@ -24,6 +24,24 @@ public sealed class FreezeReceiptsTests
         Assert.Contains(expected, receipts.Summary, StringComparison.Ordinal);
     }
 
+    [Theory, InlineData(3), InlineData(4), InlineData(5)]
+    public void Signing_is_stopped_once_every_holder_has_stored_this_very_freeze(int size)
+    {
+        var holders = Members[..size];
+        var mark = new FreezeMark(Client: null, Round: 1);
+        for (var lacking = 0; lacking <= size; lacking++)
+        {
+            var answers = holders.Select(node => (node, node.Index > lacking ? Storing(mark) : Storing(new(null, 0), new("payouts", 1))));
+
+            var receipts = FreezeReceipts.Of(mark, holders, answers);
+
+            Assert.Equal(holders[lacking..], receipts.Confirmed);
+            Assert.Equal((lacking == 0, lacking <= 1), (receipts.StopsSigning, receipts.OthersAreTooFew));
+        }
+
+        static Outcome<StateStatement> Storing(params FreezeMark[] marks) => AnswerOf(Members[0]).Value with { Freezes = [.. marks] };
+    }
+
     private static Outcome<StateStatement> AnswerOf(NodeId node, FreezeMark mark = default)
     {
         if (node.Index > 3)
