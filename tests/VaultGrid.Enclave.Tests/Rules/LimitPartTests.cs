@@ -94,9 +94,9 @@ public sealed class LimitPartTests
 
         // Who was there has its new part at once, and has spent more than that.
         Assert.Equal(RefusalCode.PolicyRules, Ask(cluster, 0, key, 1, 3)?.Code);
-        cluster.Time.Advance(Day);
+        cluster.Time.Advance(Day + LimitCircle.News);
         Assert.Equal(RefusalCode.PolicyRules, Ask(cluster, 1, key, 1, 2)?.Code);
-        cluster.Time.Advance(LimitCircle.News + TimeSpan.FromSeconds(1));
+        cluster.Time.Advance(TimeSpan.FromSeconds(1));
         Assert.Null(Ask(cluster, 1, key, 450, 2));
         Assert.Null(Ask(cluster, 0, key, 450, 4));
     }
@@ -139,6 +139,22 @@ public sealed class LimitPartTests
         Assert.False(await PayAsync(cluster, 0, key, 301, 3));
         Assert.True(await PayAsync(cluster, 0, key, 300, 4));
         Assert.False(await PayAsync(cluster, 1, key, 1, 5));
+    }
+
+    [Fact]
+    public async Task The_parts_do_not_grow_as_soon_as_a_node_is_removed()
+    {
+        using var cluster = new WitnessCluster(3);
+        foreach (var node in cluster.Nodes)
+            await node.CertifyAsync();
+        var record = await MemberAsync(cluster, null, 1, 2, 3);
+        var (key, _) = await KeyAsync(cluster);
+
+        await MemberAsync(cluster, record, 1, 2);
+        cluster.Time.Advance(Day);
+
+        Assert.Equal(RefusalCode.PolicyRules, Ask(cluster, 0, key, 301, 1)?.Code);
+        Assert.Null(Ask(cluster, 0, key, 300, 1));
     }
 
     private static async Task<bool> PayAsync(WitnessCluster cluster, int node, Hash256 key, ulong wei, int nonce, bool pools = true)

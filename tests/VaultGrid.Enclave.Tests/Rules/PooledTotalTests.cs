@@ -1,6 +1,6 @@
 namespace VaultGrid.Enclave.Tests;
 
-/// <summary>The total of a shared key at (3,1). The test is the silo, and at times a lying third holder with its device key.</summary>
+/// <summary>The total of a shared key at (3,1) and (4,1). The test is the silo, and at times a lying holder with its device key.</summary>
 [Long]
 public sealed class PooledTotalTests : IAsyncLifetime
 {
@@ -23,9 +23,7 @@ public sealed class PooledTotalTests : IAsyncLifetime
     public async ValueTask InitializeAsync()
     {
         _shared = await SharedGrid.StartAsync(clusters: 1, nodesPerCluster: 4);
-        var policy = Ruled.With(_shared.Policy(KeyKind.Ecdsa), "permit transfer total 0.000000000000001 ETH in 1h");
-        _made = await _shared.Generate(KeyKind.Ecdsa, policy: policy, nodes: _holders).RunAsync();
-        _call = _shared[A].Inside.Counting(_made.Key);
+        await GenerateAsync("of-three");
     }
 
     public ValueTask DisposeAsync() => _shared.DisposeAsync();
@@ -177,6 +175,49 @@ public sealed class PooledTotalTests : IAsyncLifetime
         SignedStatement Some(string holder) => said[holder][random.Next(5) == 0 ? random.Next(said[holder].Count) : ^1];
     }
 
+    [Fact]
+    public async Task Of_four_holders_each_admits_a_third_alone_and_the_rest_only_with_all_others()
+    {
+        _holders = [A, B, C, Spare];
+        await GenerateAsync("of-four");
+
+        _holders = [A, B, C];
+        Assert.False(await PayAsync(334, A, B));
+        Assert.True(await PayAsync(333, A, B));
+        Assert.False(await PayAsync(1, A, B));
+
+        _holders = [A, B, C, Spare];
+        Assert.False(await PayAsync(668, C, Spare));
+        Assert.True(await PayAsync(667, C, Spare));
+        Assert.False(await PayAsync(1, A, C));
+    }
+
+    [Fact]
+    public async Task Small_payments_of_different_signers_add_up_among_four_holders()
+    {
+        _holders = [A, B, C, Spare];
+        await GenerateAsync("of-four");
+
+        Assert.True(await PayAsync(3, A, B));
+        Assert.True(await PayAsync(3, C, Spare));
+
+        Assert.False(await PayAsync(995, A, C));
+        Assert.True(await PayAsync(994, A, C));
+    }
+
+    [Fact]
+    public async Task A_resharing_drops_what_the_former_holders_confirmed()
+    {
+        Assert.True(await PayAsync(600, A, B));
+        Assert.False(await IsUnconfirmedAsync());
+
+        await _shared.Reshare(_made.Certified, _made.Evidence, [B, C, Spare], faulty: 1).RunAsync();
+
+        Assert.True(await IsUnconfirmedAsync());
+
+        async Task<bool> IsUnconfirmedAsync() => Read(await _shared[B].AskAsync(_call)).Totals[0].Tally.Of(NameOf(1)).Confirmed.IsZero;
+    }
+
     private static CountStatement Read(SignedStatement signed) => CountStatement.Parse(signed.Statement.Span).Value;
 
     private static Model.Effects.SigningReading Reading(ulong wei, int nonce) =>
@@ -184,6 +225,13 @@ public sealed class PooledTotalTests : IAsyncLifetime
         {
             Parts = [new(DerivationPath.Master, default)],
         };
+
+    private async Task GenerateAsync(string name)
+    {
+        var policy = Ruled.With(_shared.Policy(KeyKind.Ecdsa, name), "permit transfer total 0.000000000000001 ETH in 1h");
+        _made = await _shared.Generate(KeyKind.Ecdsa, policy: policy, nodes: _holders).RunAsync();
+        _call = _shared[A].Inside.Counting(_made.Key);
+    }
 
     private Hash256 NameOf(int nonce) => new Payments().Of(_made.Key, Reading(1, nonce)).Name;
 

@@ -121,9 +121,9 @@ public sealed class RuleGateTests : IAsyncLifetime
         Assert.NotNull(Port.Ask(key, Ruled.Pay(1, 2), Two));
         _time.Advance(TimeSpan.FromSeconds(1));
         Assert.Null(Port.Ask(key, Ruled.Pay(60, 3), Two));
-        _time.Advance(-Day);
+        _time.Jump(-Day);
         Assert.Null(Port.Ask(key, Ruled.Pay(40, 4), Two));
-        _time.Advance(Day);
+        _time.Advance(2 * Day);
         Assert.NotNull(Port.Ask(key, Ruled.Pay(1, 5), Two));
     }
 
@@ -286,6 +286,20 @@ public sealed class RuleGateTests : IAsyncLifetime
         Assert.Equal(RefusalCode.PolicyRules, ((CorePort)node.Port).Ask(key, Ruled.Pay(1, 2), Two)?.Code);
         _time.Advance(Day + TimeSpan.FromSeconds(1));
         Assert.Null(((CorePort)node.Port).Ask(key, Ruled.Pay(100, 2), Two));
+    }
+
+    [Theory, InlineData(1), InlineData(10)]
+    public async Task A_payment_within_or_after_a_slice_counts_for_its_whole_period_after_a_crash(int hoursLater)
+    {
+        var key = await KeyAsync(800);
+        Assert.Null(Port.Ask(key, Ruled.Pay(10, 0), Two));
+        _time.Advance(TimeSpan.FromHours(hoursLater));
+        Assert.Null(Port.Ask(key, Ruled.Pay(10, 1), Two));
+
+        Restart();
+        _time.Advance(Day);
+
+        Assert.NotNull(Port.Ask(key, Ruled.Pay(791, 2), Two));
     }
 
     private Task<Hash256> KeyAsync(ulong wei) =>
