@@ -37,5 +37,19 @@ public sealed class OutflowStateTests
         Assert.False(Signed.Excuses(outflow));
     }
 
+    [Fact]
+    public void Reservation_counts_for_its_own_asset_until_its_nonce_is_used()
+    {
+        var state = Signed.Counting(At(2, 0) with { Takes = [new("0xtoken", 500)] }, 1);
+
+        Assert.Equal<UInt256>(112, state.Beside(At(0, 1), null, mined: 1));
+        Assert.Equal<UInt256>(500, state.Beside(At(0, 1), "0xtoken", mined: 2));
+        Assert.Equal(3UL, state.FirstUnknown(1));
+        Assert.False(state.Excuses(At(2, 1) with { IsEmpty = true }));
+        Assert.Equal(4, state.After(mined: 1, block: 50, final: 50).Reservations.Length);
+        Assert.Equal(4, state.After(mined: 2, block: 50, final: 49).Reservations.Length);
+        Assert.Equal(2, state.After(mined: 2, block: 50, final: 50).Reservations.Length);
+    }
+
     private static Outflow At(ulong nonce, ulong coin) => new(new("hot", "eip155:1", "0x01", null, "m", 0), nonce, [new(null, coin)]);
 }
