@@ -199,6 +199,7 @@ public sealed class WebhookTests(FeedSite feed) : IAsyncLifetime
         Assert.False(await queue.AddAsync(webhook with { Version = webhook.Version - 1 }, from, to.ToString(), []));
         Assert.False(await queue.AddAsync(webhook, from, (to with { Mark = to.Mark ^ 1 }).ToString(), []));
         Assert.True(await queue.AddAsync(webhook, from, to.ToString(), []));
+        Assert.False(await queue.AddAsync(webhook, from, to.ToString(), []));
     }
 
     [Fact]
