@@ -21,8 +21,8 @@ internal sealed class MistakeRunner : IMessageSink
 
     private string Result =>
         _failure is not null ? $"failed\t{_failure}"
-        : _skipReason is not null ? $"undecided\tskipped: {_skipReason}"
         : _hasPassed ? "passed\t"
+        : _skipReason is not null ? $"undecided\tskipped: {_skipReason}"
         : "undecided\tno test ran";
 
     // Not async: on the simulator's loop, a wait for input would take the pool's only thread.
