@@ -8,8 +8,10 @@ internal sealed partial class SharedKeyGrain
 {
     private readonly GrainLock _policyChanges = new();
 
+    // The evidence may be one holder's word, which must not stop a change of the policy in force.
     private static bool IsOvertaken(ChangePolicyRequest change, KnownKey key) =>
-        key.Evidence.Changes.Any(record =>
+        change.Replaces != key.PolicyHash
+        && key.Evidence.Changes.Any(record =>
             RequestDocument.Parse(record.Request.Span).Is(out var done, out _)
             && done.Request is ChangePolicyRequest rival
             && rival.Replaces == change.Replaces
@@ -27,8 +29,8 @@ internal sealed partial class SharedKeyGrain
         try
         {
             // Across sites, AwaitTurnAsync does this.
-            if (_isPolicyInDoubt && !IsAcrossSites(Known().Value))
-                await OfferPoliciesAsync(await CatchUpAsync(Known().Value, cancellationToken), cancellationToken);
+            if (!IsAcrossSites(Known().Value))
+                await FinishEarlierChangeAsync(cancellationToken);
 
             var key = Known().Value;
             if (!IsAcrossSites(key) && IsOvertaken(change, key))
@@ -47,5 +49,15 @@ internal sealed partial class SharedKeyGrain
                 _rest = 1;
             }
         }
+    }
+
+    // A change may have reached only some holders, or this silo's database may have forgotten it.
+    private async Task FinishEarlierChangeAsync(CancellationToken cancellationToken)
+    {
+        var survey = await CatchUpAsync(Known().Value, cancellationToken);
+        if (survey.Holdings.Told.All(said => said.PolicyNumber <= survey.Key.Policy.Number))
+            return;
+        await OfferPoliciesAsync(survey, cancellationToken);
+        _ = await CatchUpAsync(Known().Value, cancellationToken);
     }
 }
