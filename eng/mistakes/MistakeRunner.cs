@@ -18,9 +18,11 @@ internal sealed class MistakeRunner : IMessageSink
     private string? _failure;
     private string? _skipReason;
     private bool _hasPassed;
+    private bool _hasFixtureFailed;
 
     private string Result =>
-        _failure is not null ? $"failed\t{_failure}"
+        _hasFixtureFailed ? $"undecided\t{_failure}"
+        : _failure is not null ? $"failed\t{_failure}"
         : _hasPassed ? "passed\t"
         : _skipReason is not null ? $"undecided\tskipped: {_skipReason}"
         : "undecided\tno test ran";
@@ -47,6 +49,7 @@ internal sealed class MistakeRunner : IMessageSink
     {
         if (message is ITestCaseStarting test)
             _running = $"{test.TestClassSimpleName}.{test.TestMethodName}";
+        _hasFixtureFailed |= message is ITestFailed broken && broken.ExceptionTypes.Contains(typeof(TestPipelineException).FullName);
         if (message is ITestFailed failed)
             _failure ??= $"{_running}: {string.Join(' ', failed.Messages)} {failed.StackTraces[0]}";
         if (message is ITestSkipped skipped)
