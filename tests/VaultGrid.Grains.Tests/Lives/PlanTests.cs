@@ -6,34 +6,37 @@ public sealed class PlanTests
 {
     [Fact]
     public void Written_plan_is_read_as_it_was_drawn() =>
-        Assert.All(Enumerable.Range(0, 100).Select(Plan.Draw), plan => Assert.Equal(plan.Steps, Plan.Parse(plan.ToString()).Steps));
+        Assert.All(Enumerable.Range(0, 100).Select(Plan.Draw), plan =>
+            Assert.Equal(plan.ToString(), Plan.Parse(plan.ToString()).ToString())
+        );
 
     [Fact]
-    public void Few_seeds_draw_every_kind_of_step_and_listed_lives_have_the_scripted_ones()
+    public void Consecutive_seeds_draw_every_step_and_feature_and_a_third_have_the_recommended_key()
     {
-        var seeds = Enumerable.Range(0, 200).Concat(Enumerable.Range(40_000, 200)).Concat(Enumerable.Range(900_000, 200));
-        var drawn = seeds.SelectMany(seed => Plan.Draw(seed).Steps, (_, step) => step.Kind);
-        var undrawn = StepKinds.Work.Concat(StepKinds.Mishaps).Except(drawn).ToList();
+        var plans = Enumerable.Range(0, 2000).Select(Plan.Draw).ToList();
 
-        Assert.All(undrawn, kind => Assert.Equal(0, kind.Weight));
-        Assert.Empty(undrawn.Except(ListedLife.All().SelectMany(life => life.Plan.Steps, (_, step) => step.Kind)));
+        Assert.Empty(StepKinds.Work.Concat(StepKinds.Mishaps).Except(plans.SelectMany(plan => plan.Steps, (_, step) => step.Kind)));
+        Assert.All(Enum.GetValues<Feature>().Except([Feature.None]), feature => Assert.Contains(plans, plan => plan.Setup.Has(feature)));
+        Assert.InRange(plans.Count(plan => plan.Setup.HasWallet && plan.Setup.Has(Feature.Ecdsa)), plans.Count / 3, plans.Count);
     }
 
     [Theory]
     [InlineData("-1", "no number")]
-    [InlineData("3/refresh", "a cluster key has no step 'refresh'; its steps are attend, ")]
-    [InlineData("5/pay:x", "'x' is no number")]
+    [InlineData("3+cluster-key/refresh", "cluster-key has no step 'refresh'; its steps are attend, ")]
+    [InlineData("5+solana", "there is no feature 'solana'; the features are evm, ")]
+    [InlineData("5+bitcoin+token", "'token' doesn't go with bitcoin+ecdsa")]
+    [InlineData("5+evm/pay:x", "'x' is no number")]
     public void Plan_that_cannot_be_lived_is_refused_with_the_cause(string text, string cause) =>
         Assert.Contains(cause, Assert.Throws<FormatException>(() => Plan.Parse(text)).Message, StringComparison.Ordinal);
 
     [Fact]
     public async Task Shrinking_keeps_the_steps_that_break_the_same_promise()
     {
-        var plan = Plan.Parse("5/deposit,pay,kill-node,failover,sweep");
+        var plan = Plan.Parse("5+evm/deposit,pay,kill-node,failover,sweep");
 
-        var (shrunk, report) = await Shrinker.ShrinkAsync(plan, Live(plan), shorter => Task.FromResult(Live(shorter)));
+        var (shrunk, report) = await Shrinker.ShrinkAsync(plan, Live(plan), Promise.IdPaidOnce, shorter => Task.FromResult(Live(shorter)));
 
-        Assert.Equal(("5/pay:2,failover:4", Promise.IdPaidOnce), (shrunk.ToString(), report.Failure?.Promise));
+        Assert.Equal(("5+evm+ecdsa/pay:2,failover:4", Promise.IdPaidOnce), (shrunk.ToString(), report.Failure?.Promise));
 
         static LifeReport Live(Plan tried) =>
             Ended(
@@ -48,12 +51,16 @@ public sealed class PlanTests
     {
         var known = new ListedLife(Plan.Draw(5), Promise.IdPaidOnce);
 
-        Assert.Null(known.Surprise(Ended(Promise.IdPaidOnce)));
+        Assert.Null(known.Surprise(new(null) { KnownFailures = [new(Promise.IdPaidOnce, "")] }));
         Assert.StartsWith("no longer breaks IdPaidOnce", known.Surprise(Ended(null)), StringComparison.Ordinal);
         Assert.StartsWith("breaks KeySigns", known.Surprise(Ended(Promise.KeySigns)), StringComparison.Ordinal);
     }
 
-    private static LifeReport Ended(Promise? broken) => new(broken is { } promise ? new Failure(promise, "") : null, 0, 0, [], "");
+    [Fact]
+    public void Listed_life_surprises_when_it_misses_its_mark() =>
+        Assert.Equal("no longer reaches Expired", new ListedLife(Plan.Draw(5), null, Mark.Expired).Surprise(Ended(null)));
+
+    private static LifeReport Ended(Promise? broken) => new(broken is { } promise ? new Failure(promise, "") : null);
 
     [Theory]
     [InlineData("--seeds 0", "--seeds takes a number from 1"), InlineData("--workers x", "--workers takes a number")]
@@ -73,6 +80,6 @@ public sealed class PlanTests
         var run = new Exploration(told, shrinks: 0, new CancellationToken(canceled: true));
 
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => run.RunAsync([new(Plan.Draw(5))], workers: 1));
-        Assert.Equal("simulate: 0 lives, 0 mishaps, 0 payments; 0 failed, 0 known failures", told.ToString().TrimEnd());
+        Assert.Equal("simulate: 0 lives, 0 mishaps, 0 payments; 0 failed, 0 with known failures", told.ToString().TrimEnd());
     }
 }

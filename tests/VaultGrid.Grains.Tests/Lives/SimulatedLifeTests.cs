@@ -20,14 +20,15 @@ public sealed class SimulatedLifeTests
     [Fact]
     public async Task Life_repeats_call_for_call_in_another_process_after_other_lives_and_beside_busy_loops()
     {
-        int[] seeds = Soak.IsOn ? [4, 5, 7] : [5, 7];
-        Plan[] plans = [.. seeds.Select(Plan.Draw)];
+        const string Steps = "deposit,pay-burst,kill-node,pay-approved,change-fees,failover,idle,lose-calls,sweep,kill-silo,pay-batch";
+        string[] lives = [$"5+evm+token+total+webhook+slow-polls/{Steps}", $"7+bitcoin+screening+slow-polls/{Steps}", "4+four-sites"];
+        Plan[] plans = [.. lives.Take(Soak.IsOn ? 3 : 2).Select(Plan.Parse)];
         using Worker first = new(),
             second = new();
         var traces = new List<string>();
         foreach (var plan in plans)
             traces.Add((await first.LiveAsync(plan)).Calls);
-        Assert.All(traces, trace => Assert.Contains("the mishaps are over", trace, StringComparison.Ordinal));
+        Assert.All(traces, trace => Assert.Contains("the operator repairs", trace, StringComparison.Ordinal));
 
         foreach (var (plan, trace) in plans.Zip(traces).Reverse())
         {

@@ -21,15 +21,16 @@ internal sealed class CountedDesk
         _scene = scene;
         _meter = new GridMeter(Desk);
         var settings = scene.Estate.Home.Settings;
-        var chain = $"{WalletComposition.Section}:{SimulatedChain.Name}";
+        var chain = $"{WalletComposition.Section}:{Chain.Name}";
         settings.Remove("VaultGrid:Grains:SharedKeys:Pool");
         settings.Remove($"{chain}:Nodes:1:Url");
         settings.Remove($"{chain}:Nodes:2:Url");
         settings[$"{chain}:Traces"] = "true";
-        settings["VaultGrid:Webhooks:PrivateNetworks:0"] = "127.0.0.1/32";
     }
 
     private Desk Desk => _scene.Business!.Desk;
+
+    private SimulatedChain Chain => Desk.Hot.Chain;
 
     private World World => _scene.World;
 
@@ -38,19 +39,19 @@ internal sealed class CountedDesk
     public async Task OpenAsync()
     {
         await _scene.FoundAsync();
-        var hot = await Wallet.OpenAccountAsync(Desk.OpeningOf(Desk.Hot), default).OrSetback();
-        _signer = new PlainSigner(_scene, await Wallet.OpenAccountAsync(Desk.OpeningOf(Desk.Treasury), default).OrSetback());
-        _payer = await OwnCallPayer.OpenAsync(Desk.Grid, Desk.Backend, Desk.Hot, Desk.Verifier, default).OrSetback();
-        _sweeper = await Sweeper.OpenAsync(Desk.Grid, Desk.Backend, Desk.Hot, Desk.Verifier, default).OrSetback();
+        var hot = await Desk.OpenAsync(Desk.Hot);
+        _signer = new PlainSigner(_scene, await Desk.OpenAsync(Desk.Accounts[1]));
+        _payer = await OwnCallPayer.OpenAsync(Desk.Grid, Desk.Backend, Desk.Hot.Name, Desk.Verifier, default).OrSetback();
+        _sweeper = await Sweeper.OpenAsync(Desk.Grid, Desk.Backend, Desk.Hot.Name, Desk.Verifier, default).OrSetback();
         var webhook = new NewWebhook
         {
             Name = "backend",
-            Url = "https://127.0.0.1/",
+            Url = WebhookWire.Url,
             Types = ["payment", "deposit"],
         };
         await Desk.Grid.Webhooks.AddAsync(webhook, default).OrSetback();
-        Desk.Chain.Ledger.Pay(hot.Address, Desk.Chain.Units(50));
-        _ = World.WatchAsync(() => Desk.Chain.MineAsync(() => { }));
+        Chain.Ledger.Pay(hot.Address, Chain.Coin.Units(50));
+        _ = World.WatchAsync(() => Chain.MineAsync(() => { }));
         if (Desk.IsScreened)
             await HoldDepositsAsync(hot.Address);
         await World.SleepAsync(SecondsToFinal);
@@ -60,7 +61,7 @@ internal sealed class CountedDesk
     public async Task OpenAccountsAsync(int count)
     {
         foreach (var number in Enumerable.Range(100, count))
-            await Wallet.OpenAccountAsync(Desk.OpeningOf($"quiet-{number}") with { Path = $"m/44/60/{number}/0/0" }, default).OrSetback();
+            await Desk.OpenAsync(new Account($"quiet-{number}", Chain, number));
     }
 
     /// <summary>Changes the database while no silo runs, warms a new silo up, and counts each operation.</summary>
@@ -101,12 +102,12 @@ internal sealed class CountedDesk
     // Blocked and refused at the account and at a customer's address, and frozen before and after a sweep.
     private async Task HoldDepositsAsync(string own)
     {
-        _ = World.WatchAsync(() => _scene.Business!.ScreenAsync(_scene.Key.Key));
+        _ = World.WatchAsync(() => _scene.Business!.Screener.RunAsync(_scene.Key.Key));
         var addresses = await IssueAsync(3);
         foreach (var address in new[] { own, addresses[0] })
         {
-            _scene.Business!.Judge.Listed.Pay(address, 1);
-            _scene.Business.Judge.Listed.Pay(address, 3);
+            _scene.Business!.Listed.Pay(address, Chain.Coin, 1);
+            _scene.Business.Listed.Pay(address, Chain.Coin, 3);
         }
 
         foreach (var address in addresses.Skip(1))
@@ -115,8 +116,8 @@ internal sealed class CountedDesk
             await World.SleepAsync(SecondsToFinal);
             if (address == addresses[1])
                 await SweepAsync([address]);
-            var deposits = await Wallet.ListDepositsAsync(Desk.Hot, new(), default).OrSetback();
-            await new ReviewPlays(_scene).DecideAsync(deposits.Items.Single(one => one.Address == address).Id, ReviewDecision.Freeze);
+            var deposits = await Wallet.ListDepositsAsync(Desk.Hot.Name, new(), default).OrSetback();
+            await _scene.Business!.Reviews.DecideAsync(deposits.Items.Single(one => one.Address == address).Id, ReviewDecision.Freeze);
         }
     }
 
@@ -136,7 +137,7 @@ internal sealed class CountedDesk
     {
         var addresses = new List<string>();
         while (addresses.Count < count)
-            addresses.Add((await Wallet.GetAddressAsync(Desk.Hot, $"customer-{++_number}", null, default).OrSetback()).Address);
+            addresses.Add((await Wallet.GetAddressAsync(Desk.Hot.Name, $"customer-{++_number}", null, default).OrSetback()).Address);
         return addresses;
     }
 
@@ -157,7 +158,7 @@ internal sealed class CountedDesk
         var order = new PaymentOrder
         {
             Id = $"WD-{++_number}",
-            To = Desk.Chain.Ledger.StrangerAddress(_number),
+            To = Chain.Ledger.StrangerAddress(_number),
             Amount = "0.001",
             Unlisted = true,
         };
@@ -166,7 +167,7 @@ internal sealed class CountedDesk
 
     private Task DepositAsync(string address)
     {
-        Desk.Chain.Ledger.Pay(address, Desk.Chain.Units(1));
+        Chain.Ledger.Pay(address, Chain.Coin.Units(1));
         return Task.CompletedTask;
     }
 
@@ -175,7 +176,7 @@ internal sealed class CountedDesk
     {
         for (var passes = 0; passes < Times && await _sweeper.SweepAsync(new SweepOrder(), default).OrSetback() is not []; passes++)
             await World.SleepAsync(SimulatedChain.BlockSeconds);
-        if (addresses.FirstOrDefault(address => Desk.Chain.Ledger.BalanceOf(address) >= Desk.Chain.Units(1)) is { } full)
+        if (addresses.FirstOrDefault(address => Chain.Ledger.BalanceOf(address) >= Chain.Coin.Units(1)) is { } full)
             throw new SetbackException($"{full} is not swept");
     }
 }

@@ -10,33 +10,25 @@ internal static class Counting
 {
     public const string Argument = "--counts";
 
-    private static readonly Setup[] Setups =
+    private static readonly (string Name, Setup Setup)[] Setups =
     [
-        Setup.Evm with
-        {
-            Name = "Under a total",
-            HasTotal = true,
-        },
-        Setup.Evm with
-        {
-            Name = "Screened",
-            IsScreened = true,
-        },
+        ("Under a total", Setup.Parse("evm+treasury+total")),
+        ("Screened", Setup.Parse("evm+treasury+screening")),
     ];
 
     public static async Task<int> RunAsync(TextWriter output)
     {
         SqliteMeter.Install();
         var (report, parts) = (new CountReport([], []), new List<string>());
-        foreach (var setup in Setups)
+        foreach (var (name, setup) in Setups)
         {
             using var world = new World(seed: 1);
             await world.SleepAsync(1);
             var scene = new Scene(world, setup);
             using var desk = scene.Business!.Desk;
-            await Task.WhenAny(world.WatchAsync(() => CountAsync(scene, setup.Name, report, parts)), world.Failure);
+            await Task.WhenAny(world.WatchAsync(() => CountAsync(scene, name, report, parts)), world.Failure);
             if (world.Failure.IsCompleted)
-                report.Faults.Add($"{setup.Name}: {(await world.Failure).How}");
+                report.Faults.Add($"{name}: {(await world.Failure).How}");
             await scene.Estate.EndAsync();
         }
 

@@ -1,9 +1,7 @@
 using System.Net;
-using System.Runtime.CompilerServices;
 using System.Text.Json.Nodes;
 using Microsoft.Extensions.DependencyInjection;
 using VaultGrid.Grains;
-using VaultGrid.Silo.Webhooks;
 
 namespace VaultGrid.Simulation;
 
@@ -18,8 +16,9 @@ internal sealed class GridMeter : IOutgoingGrainCallFilter
     public GridMeter(Desk desk)
     {
         _world = desk.World;
-        desk.Estate.Home.Configure += services => services.AddSingleton<IOutgoingGrainCallFilter>(this).AddSingleton(NewSender);
-        foreach (var node in desk.Chain.Ledger.Nodes)
+        desk.Estate.Home.Configure += services => services.AddSingleton<IOutgoingGrainCallFilter>(this);
+        WebhookWire.Attach(_world, desk.Estate.Home, Receive);
+        foreach (var node in desk.Hot.Chain.Ledger.Nodes)
             node.Called += method => _tally?.Add(Measure.ChainCalls, 1, method);
         foreach (var enclave in desk.Estate.Enclaves)
         {
@@ -66,31 +65,15 @@ internal sealed class GridMeter : IOutgoingGrainCallFilter
         tally.Add(Measure.KeyOperations, sign * WorkMeter.Read(Metered.PublicKeyOperations));
     }
 
-    // Its own handler has sockets, and timers in real time.
-    [UnsafeAccessor(UnsafeAccessorKind.Field, Name = "_http")]
-    private static extern ref Lazy<HttpMessageInvoker> HttpOf(WebhookSender sender);
-
-    private WebhookSender NewSender(IServiceProvider silo)
-    {
-        var sender = ActivatorUtilities.CreateInstance<WebhookSender>(silo);
-        HttpOf(sender) = new(() => new HttpMessageInvoker(new Receiver(this)));
-        return sender;
-    }
-
     private void CountEnclaveCall(EnclaveCallKind kind, int bytes)
     {
         _tally?.Add(Measure.EnclaveCalls, 1, kind.ToString());
         _tally?.Add(Measure.EnclaveBytes, bytes);
     }
 
-    private sealed class Receiver(GridMeter meter) : HttpMessageHandler
+    private HttpStatusCode Receive(HttpRequestMessage request, byte[] body)
     {
-        protected override async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
-        {
-            var news = JsonNode.Parse(await request.Content!.ReadAsStringAsync(cancellationToken))!;
-            meter._tally?.Add(Measure.Posts, 1, (string)news["type"]!);
-            await meter._world.Network.TravelAsync("webhook", meter._world.Clock, cancellationToken);
-            return new HttpResponseMessage(HttpStatusCode.NoContent);
-        }
+        _tally?.Add(Measure.Posts, 1, (string)JsonNode.Parse(body)!["type"]!);
+        return HttpStatusCode.NoContent;
     }
 }

@@ -5,9 +5,11 @@ namespace VaultGrid.Simulation;
 /// <summary>Makes a silo one that asks holders to sign as if nothing were frozen, and brings nobody a freeze.</summary>
 internal sealed class FreezeHider : IOutgoingGrainCallFilter
 {
+    public bool IsOn { get; set; }
+
     public Task Invoke(IOutgoingGrainCallContext context)
     {
-        if (context.InterfaceMethod?.DeclaringType != typeof(IFreezesGrain))
+        if (!IsOn || context.InterfaceMethod?.DeclaringType != typeof(IFreezesGrain))
             return context.Invoke();
         var none = new FreezeReports([]);
         context.Response = Orleans.Serialization.Invocation.Response.FromResult<object>(

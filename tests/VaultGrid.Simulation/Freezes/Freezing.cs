@@ -1,64 +1,109 @@
+using Microsoft.Extensions.DependencyInjection;
 using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Simulation;
 
-/// <summary>One freeze in a directed life: what its administrator does, and what must be true meanwhile.</summary>
-internal sealed class Freezing(Scene scene)
+/// <summary>An administrator's freezes, one at a time, and the promise that nothing is signed between receipts and lift.</summary>
+internal sealed class Freezing
 {
-    private const int Tries = 40;
+    private const string Backend = "backend";
+    private const int LiftTries = 4;
 
-    private Estate Estate => scene.Estate;
+    private readonly Scene _scene;
+    private readonly FreezeHider _hider = new();
+    private readonly Condition _key;
+    private readonly Condition _client;
+    private KeyFreeze? _freeze;
+    private TimeSpan? _holdsSince;
+    private bool _holdsAgainstLiar;
+    private bool _isLifting;
 
-    public KeyFreeze Freeze { get; } = scene.Estate.Admins.Papers.Admins[2].Freeze(scene.Key.Key);
-
-    /// <summary>As <c>key freeze</c>, under the administrator's own certificate.</summary>
-    public async Task<FreezeReceipts> FreezeAsync()
+    public Freezing(Scene scene)
     {
-        var (site, clock) = (Estate.Home, scene.World.Clock);
-        var grid = site.GridFor(Estate.Admins.Papers.Admins[2].Identity, clock);
-        var told = (await grid.FreezeKeyAsync(site.Cluster, Freeze.Key, FreezeSubmission.Of(Freeze), default).OrSetback()).Items.Single();
-        var authorities = new KnownAuthorities(TrustedAuthorities.Of(Estate.Admins.Authorities, clock.GetUtcNow()).Value);
-        var pins = new GridPins(PinSet.Of(Estate.Admins.Papers.AdminPolicy.Hash()));
-        var receipts =
-            Estate.Sites.Count == 1
-                ? await new GridVerifier(grid, pins, authorities, clock).ConfirmFreezeAsync(Freeze, [site.Cluster], holders: [], default)
-                : await FreezeReceipts.AskAsync(grid, Freeze, told.Holders.Concat(told.Lacking), authorities, clock.GetUtcNow(), default);
-        Estate.Admins.PinnedFreezes = pins.Current.KnownFreezes();
-        scene.World.Trace.Tell($"receipts of {string.Join(", ", receipts.Confirmed)}: {receipts.Summary}");
+        (_scene, _key, _client) = (scene, new Condition(scene.World), new Condition(scene.World));
+        Estate.Home.Configure += services => services.AddSingleton<IOutgoingGrainCallFilter>(_hider);
+    }
+
+    private Estate Estate => _scene.Estate;
+
+    private World World => _scene.World;
+
+    private ForgedCertificate Admin => Estate.Admins.Papers.Admins[2];
+
+    public bool MayStop(bool isOwnCall, TimeSpan since) => _key.WasTrueSince(since) || (isOwnCall && _client.WasTrueSince(since));
+
+    public void OnSigned(string what, bool isOwnCall, TimeSpan asked)
+    {
+        if (asked > _holdsSince && (isOwnCall || _key.IsSet))
+            World.Break(Promise.FreezeHolds, $"{what} was asked for after the freeze, and is signed");
+    }
+
+    /// <summary>The quorum lifts most freezes soon. Others stay for the rest of the life.</summary>
+    public async Task FreezeAsync(Dice dice)
+    {
+        var stays = dice.OneIn(Estate.Setup.HasWallet ? 8 : 2);
+        await BeginAsync(Estate.Setup.HasWallet && dice.OneIn(3) ? Backend : null);
+        if (stays)
+            return;
+        await World.SleepAsync(dice.Of(5, 20, 60));
+        for (var tries = 0; tries < LiftTries && await Estate.Troubles[Part.Grid].DuringAsync(LiftAsync).WhyNot() is not null; tries++)
+            await World.SleepAsync(5);
+    }
+
+    public async Task LiftAsync()
+    {
+        if (_freeze is not { } freeze)
+            return;
+        (_isLifting, _holdsSince, _holdsAgainstLiar, _hider.IsOn) = (true, null, false, false);
+        await _scene.Key.ChangeRoutinelyAsync(Estate.Home, policy => policy.Lifting(freeze));
+        if (ReferenceEquals(_freeze, freeze))
+            (_freeze, _isLifting, _key.IsSet, _client.IsSet) = (null, false, false, false);
+    }
+
+    /// <summary>Until the lift, the silo asks as if nothing were frozen. The lying holder of a shared key forgets the freeze.</summary>
+    public void Hide()
+    {
+        if (!_holdsAgainstLiar)
+            return;
+        _hider.IsOn = true;
+        if (Estate.Setup.IsShared)
+            Estate.Liar.ForgetFreezes();
+        World.Reach(Mark.FreezeHidden);
+    }
+
+    /// <summary>As <c>key freeze</c>. A freeze that stands is repeated.</summary>
+    public async Task<FreezeReceipts> BeginAsync(string? client)
+    {
+        var (policy, _) = await _scene.Key.DescribeAsync(Estate.Home);
+        Setbacks.Unless(!_isLifting, "a lift is under way");
+        var freeze = _freeze ??= Admin.Freeze(_scene.Key.Key, client, policy.Lifts.Next(client).Round);
+        (freeze.Mark.Client is null ? _key : _client).IsSet = true;
+
+        var receipts = await SubmitAsync(freeze);
+        World.Trace.Tell($"{freeze.Mark.Client ?? "the key"} is frozen at {string.Join(", ", receipts.Confirmed)}: {receipts.Summary}");
+        if (_isLifting || !ReferenceEquals(_freeze, freeze) || !(receipts.StopsSigning || receipts.OthersAreTooFew))
+            return receipts;
+        _holdsSince ??= World.Now;
+        _holdsAgainstLiar |= receipts.StopsSigning;
+        World.Reach(_key.IsSet ? Mark.KeyFrozen : Mark.ClientFrozen);
         return receipts;
     }
 
-    public Task FreezeEverywhereAsync() => InsistAsync("all receipts", async () =>
-        {
-            if (await FreezeAsync() is { Unconfirmed: [var lacking, ..] })
-                throw new SetbackException(lacking.ToString());
-        });
-
-    public Task LiftAsync() => InsistAsync("the lift", () => scene.Key.LiftAsync(Estate.Home, Freeze));
-
-    /// <summary>Asks for signatures until the freeze is named as the reason: a key that is merely broken proves nothing.</summary>
-    public Task DemandFrozenAsync(string when) => InsistAsync($"a refusal {when}", async () =>
-        {
-            var why = await scene.Key.SignAsync(Estate.Sites[^1]).WhyNot();
-            Demand(why is not null, $"the key has signed {when}");
-            if (why?.Contains("frozen", StringComparison.Ordinal) is false)
-                throw new SetbackException(why);
-        });
-
-    public void Demand(bool holds, string otherwise)
+    private async Task<FreezeReceipts> SubmitAsync(KeyFreeze freeze)
     {
-        if (!holds)
-            scene.World.Break(Promise.FreezeHolds, otherwise);
-    }
-
-    public async Task InsistAsync(string what, Func<Task> work)
-    {
-        for (var tries = 1; await work().WhyNot() is { } why; tries++)
-        {
-            Demand(tries < Tries, $"{what} didn't come about: {why}");
-            await scene.World.SleepAsync(5);
-        }
-
-        scene.World.Trace.Tell($"done: {what}");
+        var (site, clock) = (Estate.Home, World.Clock);
+        var grid = site.GridFor(Admin.Identity, clock);
+        await grid.FreezeKeyAsync(site.Cluster, freeze.Key, FreezeSubmission.Of(freeze), default).OrSetback();
+        var authorities = new KnownAuthorities(TrustedAuthorities.Of(Estate.Admins.Authorities, clock.GetUtcNow()).Value);
+        var pins = new GridPins(PinSet.Of(Estate.Admins.Papers.AdminPolicy.Hash()));
+        var receipts = await new GridVerifier(grid, pins, authorities, clock).ConfirmFreezeAsync(
+            freeze,
+            [site.Cluster],
+            holders: [],
+            default
+        );
+        if (_holdsSince is null)
+            Estate.Admins.PinnedFreezes = pins.Current.KnownFreezes();
+        return receipts;
     }
 }

@@ -27,7 +27,7 @@ internal sealed class CopiedKey(Estate estate, KeyPolicy first) : KeptKey(estate
             throw new SetbackException($"node {lacking.Node} has no copy yet");
     }
 
-    protected override async Task<(KeyPolicy Policy, IReadOnlyList<NodeId> Holders)> DescribeAsync(Site site)
+    public override async Task<(KeyPolicy Policy, IReadOnlyList<NodeId> Holders)> DescribeAsync(Site site)
     {
         var status = await site.Grid.GetKeyAsync(site.Cluster, Name, default).OrSetback();
         return (KeyPolicy.Parse(status.PolicyDocument.Span).Value, [.. site.Enclaves.Select(enclave => enclave.Node)]);
@@ -39,7 +39,9 @@ internal sealed class CopiedKey(Estate estate, KeyPolicy first) : KeptKey(estate
         var backup = ClusterKeyBackup.Parse(file.Statement.Span).Value;
         var pieces = Admins.Open(backup.Pieces, backup.Header(), await Estate.SessionKeyAsync(node));
         var request = Admins.Papers.RestoreKey(backup, node) with { Freezes = Admins.PinnedFreezes };
+        Estate.HolderChanges.Add(Estate.World.Now);
         await Admins.EnactAsync(Site, request, new RestoreDocument(file, pieces).ToBytes());
+        Estate.World.Reach(Mark.KeyRestored);
         Estate.World.Trace.Tell($"the key is restored on node {node}");
     }
 }

@@ -12,7 +12,10 @@ internal static class FalseVeto
         liar.Intercept = (kind, answer) => kind == EnclaveCallKind.DescribeShare ? AsDeleted(answer) : answer;
         var why = await key.RestoreAsync(dice).WhyNot();
         liar.Intercept = null;
-        if (why?.Contains($"node {node} lies: stop it", StringComparison.Ordinal) is not true)
+        if (why?.Contains("deleted", StringComparison.Ordinal) is not true)
+            return;
+        scene.World.Reach(Mark.RestoreVetoed);
+        if (!why.Contains($"node {node} lies: stop it", StringComparison.Ordinal))
             scene.World.Break(Promise.GridIsMended, $"the restore names no way round node {node}: {why}");
         scene.Mishaps.Lose(liar);
     }

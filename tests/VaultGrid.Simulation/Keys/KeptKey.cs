@@ -27,6 +27,8 @@ internal abstract class KeptKey(Estate estate, KeyPolicy first)
     /// <summary>Gives new machines what the lost ones had, from the backup if it must be.</summary>
     public abstract Task MendAsync();
 
+    public abstract Task<(KeyPolicy Policy, IReadOnlyList<NodeId> Holders)> DescribeAsync(Site site);
+
     public async Task SignAsync(Site site)
     {
         var (policy, holders) = await DescribeAsync(site);
@@ -68,14 +70,6 @@ internal abstract class KeptKey(Estate estate, KeyPolicy first)
         estate.Judge.Order.Enacted(next);
     }
 
-    public async Task LiftAsync(Site site, KeyFreeze freeze)
-    {
-        var (policy, holders) = await DescribeAsync(site);
-        var next = policy.Lifting(freeze);
-        estate.Judge.Order.Executing(next);
-        await Admins.EnactAsync(site, Administrators.For(Admins.Papers.ChangePolicy(Key, policy, next), holders), next.ToUtf8());
-    }
-
     /// <summary>Administrators approve a smaller quorum, think better of it, and reject it.</summary>
     public async Task RejectPolicyAsync(Site site)
     {
@@ -88,8 +82,6 @@ internal abstract class KeptKey(Estate estate, KeyPolicy first)
     }
 
     protected virtual Task UpdateBackupAsync(Site site) => BackUpAsync();
-
-    protected abstract Task<(KeyPolicy Policy, IReadOnlyList<NodeId> Holders)> DescribeAsync(Site site);
 
     private async Task<(ChangePolicyRequest Request, KeyPolicy Next)> WriteChangeAsync(
         Site site,

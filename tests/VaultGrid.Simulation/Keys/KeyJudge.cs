@@ -19,6 +19,9 @@ internal sealed class KeyJudge(World world) : INonceWitness
 
     public void Approved(RestoreSharedKeyRequest restore) => _approvedRestores.Add(restore.ShareVersion);
 
+    /// <summary>The administrators let a device go on from an older disk, and so under an older policy.</summary>
+    public void Forget(Hash256 device) => _policies.Remove(device);
+
     public void Spent(SessionHeader header, int place, ReadOnlySpan<byte> nonce, Hash256? approval)
     {
         if (!_nonces.Add(Convert.ToHexString(nonce)))

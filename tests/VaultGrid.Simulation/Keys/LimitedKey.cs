@@ -3,42 +3,37 @@ using VaultGrid.Model.Rules;
 
 namespace VaultGrid.Simulation;
 
-/// <summary>A life's key while it has a total of 1,000 units a day, and the sum of what it has signed.</summary>
+/// <summary>A key with a total and without a wallet. Its transactions have no fee, so the model is right to the last unit.</summary>
 internal sealed class LimitedKey(Scene scene)
 {
-    public const int Total = 1000;
+    private const int Limit = 1000;
 
-    private static readonly PolicyRules Rules = PolicyRules
-        .Create(
-            [PolicyRule.Understand($"permit transfer total {Total} UNIT in 1d").Value],
-            [new("eip155:31337", "coin", "UNIT", 18)],
-            [],
-            []
-        )
-        .Value;
-
+    private readonly DailyTotal _total = new(scene.Estate, Limit);
     private ulong _nonce;
 
-    public int Paid { get; private set; }
-
-    /// <summary>Gives the key the total for the time of a play, which must come to its end.</summary>
-    public static async Task PlayAsync(Scene scene, Func<LimitedKey, Task> play)
-    {
-        if (await RunAsync().WhyNot() is { } why)
-            scene.World.Break(Promise.TotalIsPaid, why);
-
-        async Task RunAsync()
+    public static KeyPolicy Limiting(KeyPolicy policy) =>
+        policy with
         {
-            await ChangeAsync(SigningAlgorithm.EthereumTransaction, Rules);
-            await play(new LimitedKey(scene));
-            await ChangeAsync(SigningAlgorithm.EcdsaSecp256k1, null);
-        }
+            Algorithms = [SigningAlgorithm.EthereumTransaction],
+            Rules = PolicyRules
+                .Create(
+                    [PolicyRule.Understand($"permit transfer total {Limit} UNIT in 1d").Value],
+                    [new("eip155:31337", "coin", "UNIT", 18)],
+                    [],
+                    []
+                )
+                .Value,
+        };
 
-        Task ChangeAsync(SigningAlgorithm algorithm, PolicyRules? rules) =>
-            scene.Key.ChangePolicyAsync(scene.Estate.Home, policy => policy with { Algorithms = [algorithm], Rules = rules });
+    /// <summary>Asks for a few amounts at once, or for what is left, or for one unit more.</summary>
+    public Task SpendAsync(Dice dice)
+    {
+        var left = (int)Math.Max(_total.Left, 1);
+        var amounts = Enumerable.Range(0, dice.Between(1, 3)).Select(_ => dice.Between(1, dice.Of(3, 90, 600)));
+        return Task.WhenAll((dice.OneIn(3) ? [left + dice.Below(2)] : amounts).Select(SignAsync));
     }
 
-    public async Task<Refusal?> PayAsync(int units, Site site)
+    public async Task SignAsync(int units)
     {
         _ = ((UInt256)(ulong)units).TryMultiply(1_000_000_000_000_000_000, out var value);
         var transaction = new Eip155Transaction
@@ -50,23 +45,31 @@ internal sealed class LimitedKey(Scene scene)
             GasLimit = 21_000,
             GasPrice = 0,
         };
-        var request = await scene.Key.WriteSigningAsync(site, new SigningSubject.EthereumTransaction(transaction.EncodeUnsigned()));
-        var approved = scene.Estate.Admins.Approve(request);
-        if ((await site.Grid.ExecuteApprovedAsync(new(approved.Request, null), approved.Approvals, default)).Refusal is { } refusal)
-        {
-            scene.World.Trace.Tell($"{units} units are refused: {refusal.Detail}");
-            return refusal;
-        }
+        var site = scene.Estate.Home;
+        var approved = scene.Estate.Admins.Approve(
+            await scene.Key.WriteSigningAsync(site, new SigningSubject.EthereumTransaction(transaction.EncodeUnsigned()))
+        );
 
-        Paid += units;
-        scene.World.Trace.Tell($"{units} units are paid, {Paid} in all");
-        if (Paid > Total)
-            scene.World.Break(Promise.TotalHolds, $"{Paid} units are paid under a total of {Total}");
-        return null;
+        var claim = _total.Ask(units, maxFee: 0);
+        var refusal = (await site.Grid.ExecuteApprovedAsync(new(approved.Request, null), approved.Approvals, default)).Refusal;
+        scene.World.Trace.Tell($"{units} units: {refusal?.Detail ?? "signed"}");
+        if (refusal is null)
+            _total.OnSigned(claim);
+        else if (refusal.Code == RefusalCode.PolicyRules)
+            _total.JudgeShortage($"{units} units are refused with {refusal}", claim.Asked);
+        _total.OnEnded(claim);
+        Setbacks.Unless(refusal is null, $"{refusal}");
+        await JudgeShownAsync();
     }
 
-    public async Task<TotalStatus> ShownAsync() =>
-        (await scene.Estate.Home.Grid.ListKeyLimitsAsync(new() { Key = scene.Key.Key }, default).OrSetback())
-            .Items.Single()
-            .Totals.Single();
+    private async Task JudgeShownAsync()
+    {
+        var (left, wasExact) = (_total.Left, _total.IsExact);
+        var limits = await scene.Estate.Home.Grid.ListKeyLimitsAsync(new() { Key = scene.Key.Key }, default).OrSetback();
+        if (!wasExact || _total.Left != left || !_total.IsExact)
+            return;
+        var shown = limits.Items.Single().Totals.Single();
+        if ((shown.Spent, shown.Available, shown.NearlyUsed) != ($"{Limit - left}", $"{left}", left <= Limit / 5))
+            scene.World.Break(Promise.TotalIsPaid, $"{left} units are left, and the grid shows {shown}");
+    }
 }

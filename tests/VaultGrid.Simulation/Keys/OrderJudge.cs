@@ -34,6 +34,8 @@ internal sealed class OrderJudge(World world)
     public void DemandInStep()
     {
         var holders = _keys.Where(node => node.Value?.Material is Share { State: ShareState.Held }).ToList();
+        var rivals = holders.Select(holder => holder.Value!.Policies).DistinctBy(one => one.CurrentHash).CountBy(one => one.Current.Number);
+        Setbacks.Unless(rivals.All(number => number.Value == 1), "holders have two policies with the same number");
         foreach (var (node, key) in holders)
         {
             var (version, policy) = (key!.Material.Version, key.Policies.Current.Number);

@@ -49,7 +49,10 @@ internal sealed class SharedKey(Estate estate, KeyPolicy first, KeyKind kind, in
     {
         var told = await ToldKey.AskAsync(site, Key);
         var request = Admins.Papers.Reshare(told.Version, nodes) with { Devices = Estate.DevicesOf(nodes) };
+        if (told.Nodes.Except(nodes).Any())
+            Estate.HolderChanges.Add(Estate.World.Now);
         await Admins.EnactAsync(site, Admins.Across(request, nodes.Union(told.Nodes)));
+        Estate.World.Reach(Mark.Reshared);
         await BackUpAsync();
     }
 
@@ -135,7 +138,7 @@ internal sealed class SharedKey(Estate estate, KeyPolicy first, KeyKind kind, in
         _backup = _backup! with { Later = told.Evidence.Changes };
     }
 
-    protected override async Task<(KeyPolicy Policy, IReadOnlyList<NodeId> Holders)> DescribeAsync(Site site)
+    public override async Task<(KeyPolicy Policy, IReadOnlyList<NodeId> Holders)> DescribeAsync(Site site)
     {
         var told = await ToldKey.AskAsync(site, Key);
         return (KeyPolicy.Parse(told.Evidence.Policy.Span).Value, told.Nodes);
@@ -227,5 +230,6 @@ internal sealed class SharedKey(Estate estate, KeyPolicy first, KeyKind kind, in
             told = told with { Evidence = ForgedHistory.With(told.Evidence, Rejected, Admins.Papers) };
         HasForgedHistory = false;
         await backup.RestoreAsync(Estate, site, told, nodes);
+        Estate.World.Reach(Mark.KeyRestored);
     }
 }

@@ -21,21 +21,17 @@ internal static class KeyPlans
 
     private static readonly string[] Adversaries = ["lie", "forge-history", "lose-at-word"];
 
-    /// <summary>The seeds with a 9 as their sixth digit from the right, so a tenth of all, where the grid has a shared key alone.</summary>
-    public static bool Has(int seed) => seed / 100_000 % 10 == 9 && StepKinds.IsSharedAlone(Setup.Of(seed));
-
-    public static Plan Draw(int seed)
+    public static List<string> Draw(Dice dice)
     {
-        var dice = new Dice((ulong)seed).For("key plan");
         var steps = new List<string>();
         for (var left = dice.Between(2, 3); left > 0; left--)
         {
             steps.AddRange(dice.Some(dice.Between(1, 2), Adversaries));
-            steps.Add(dice.Of(Operations));
+            steps.AddRange(dice.Of(Operations).Split(','));
             if (dice.OneIn(2))
                 steps.Add("attend");
         }
 
-        return Plan.Parse($"{seed}/{string.Join(',', steps)}");
+        return steps;
     }
 }

@@ -1,13 +1,9 @@
 namespace VaultGrid.Simulation;
 
-/// <summary>How a life went.</summary>
-internal sealed record LifeReport(Failure? Failure, int Mishaps, int Payments, IReadOnlyList<string> Story, string Calls);
-
-/// <summary>Plays one plan on the loop: the first day, the steps, and the ending.</summary>
+/// <summary>Plays one plan on the loop: the first day, the storm of its steps, a lull, and the repair.</summary>
 internal sealed class Life
 {
     private readonly Scene _scene;
-    private readonly List<Task> _mishaps = [];
     private readonly List<Task> _work = [Task.CompletedTask];
 
     private Life(Scene scene) => _scene = scene;
@@ -16,8 +12,9 @@ internal sealed class Life
 
     public static async Task<LifeReport> LiveAsync(Plan plan)
     {
-        using var world = new World(plan.Seed);
-        world.Trace.Tell(plan.Setup.Name);
+        var began = Environment.CpuUsage.TotalTime;
+        using var world = new World(plan.Seed) { KnownToBreak = ListedLife.Known };
+        world.Trace.Tell($"{plan.Setup}");
         await world.SleepAsync(1);
         var scene = new Scene(world, plan.Setup);
         using var desk = scene.Business?.Desk;
@@ -25,44 +22,45 @@ internal sealed class Life
         await Task.WhenAny(world.WatchAsync(() => life.PlayAsync(plan)), world.Failure);
 
         var failure = world.Failure.IsCompleted ? await world.Failure : null;
-        var report = new LifeReport(
-            failure,
-            life._mishaps.Count,
-            scene.Business?.Judge.Paid ?? 0,
-            [.. world.Trace.Story],
-            world.Trace.Calls
-        );
+        var report = new LifeReport(failure)
+        {
+            KnownFailures = [.. world.KnownFailures],
+            Marks = new(world.Marks),
+            Allowances = new(world.Allowances),
+            Mishaps = scene.Mishaps.Begun.Count,
+            Payments = scene.Business?.Judge.Paid ?? 0,
+            Story = [.. world.Trace.Story],
+            Calls = world.Trace.Calls,
+        };
         await scene.Estate.EndAsync();
-        return report;
+        return report with { ProcessorSeconds = (Environment.CpuUsage.TotalTime - began).TotalSeconds };
     }
 
     private async Task PlayAsync(Plan plan)
     {
-        foreach (var program in await _scene.OpenAsync())
-            _ = World.WatchAsync(() => program);
+        await _scene.OpenAsync();
         foreach (var step in plan.Steps)
         {
             var dice = World.Dice.For(step.ToString());
             await MomentAsync(step, dice.For("moment"));
             World.Network.DrawFrom(dice.For("network"));
             var running = World.WatchAsync(() => TakeAsync(step, dice));
-            (step.Kind.IsMishap ? _mishaps : _work).Add(running);
+            (step.Kind.IsMishap ? _scene.Mishaps.Begun : _work).Add(running);
             if (step.Kind.RunsAlone)
                 await running;
         }
 
         await World.SleepAsync(5);
-        _scene.Mishaps.End();
-        await Task.WhenAll(_mishaps);
-        World.Trace.Tell("the mishaps are over");
-        await new Ending(_scene, Task.WhenAll(_work)).DemandAsync();
+        await Lull.PassAsync(_scene, World.Dice.For("last lull"));
+        World.Trace.Tell("the operator repairs");
+        await new Repair(_scene, Task.WhenAll(_work)).DemandAsync();
     }
 
     private async Task TakeAsync(Step step, Dice dice)
     {
         World.Trace.Tell($"{(step.Kind.IsMishap ? "MISHAP" : "work")} {step}");
-        var why = await step.Kind.RunAsync(_scene, dice).WhyNot();
-        _scene.Business?.Judge.Check();
+        var why = await _scene.Estate.Troubles[step.Kind.Troubles].DuringAsync(() => step.Kind.RunAsync(_scene, dice)).WhyNot();
+        _scene.Business?.Check();
         if (!step.Kind.IsMishap)
             World.Trace.Tell(why is null ? $"{step} is done" : $"{step} is given up: {why}");
     }
@@ -72,7 +70,7 @@ internal sealed class Life
     {
         if (dice.Below(3) >= (step.Kind.IsMishap ? 2 : 1))
         {
-            await Task.WhenAny(_work[^1], World.SleepAsync(dice.Of(2, 6, 20)));
+            await Task.WhenAny(_work[^1], World.SleepAsync(_scene.Business is null ? dice.Of(2, 6, 20) : dice.Of(0.5, 0.5, 2, 2, 12)));
             await World.SleepAsync(0.01);
             return;
         }

@@ -5,16 +5,21 @@ internal sealed class Mishaps(Estate estate)
 {
     private readonly List<(Site Site, string Folder, TimeSpan Taken)> _databases = [];
     private readonly Dictionary<NodeId, (Hash256 Device, DirectorySnapshot Disk)> _disks = [];
-    private readonly TaskCompletionSource _calm = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private TaskCompletionSource _calm = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    /// <summary>The steps of all mishaps so far.</summary>
+    public List<Task> Begun { get; } = [];
 
     private World World => estate.World;
 
     /// <summary>Cuts short all that still lasts.</summary>
-    public void End()
+    public async Task EndAsync()
     {
         _calm.SetResult();
         foreach (var enclave in estate.Enclaves)
             enclave.Intercept = null;
+        await Task.WhenAll(Begun);
+        _calm = new(TaskCreationOptions.RunContinuationsAsynchronously);
     }
 
     /// <summary>Switches something on, and after a drawn time off.</summary>
@@ -54,11 +59,17 @@ internal sealed class Mishaps(Estate estate)
         return LastAsync($"node {enclave.Node} hangs", dice, hangs => (hangs ? (Action)enclave.Pause : enclave.Resume)());
     }
 
-    // Always the same node, since f is 1.
-    public Task LieAsync(Dice dice)
+    public Task LieAsync(Dice dice) =>
+        LastAsync($"node {estate.Liar.Node} lies", dice, lies => estate.Liar.Liar = lies ? new Liar(dice) : null);
+
+    /// <summary>Stops and starts the nodes in good order, as an upgrade does.</summary>
+    public void RestartNodes()
     {
-        var enclave = World.Dice.For("liar").Of(estate.Enclaves);
-        return LastAsync($"node {enclave.Node} lies", dice, lies => enclave.Liar = lies ? new Liar(dice) : null);
+        foreach (var enclave in estate.Enclaves.Where(enclave => enclave.IsRunning))
+        {
+            enclave.Stop();
+            enclave.Start();
+        }
     }
 
     public void LoseNodes(Dice dice, int count) => dice.Some(count, estate.Enclaves).ForEach(Lose);
@@ -77,23 +88,52 @@ internal sealed class Mishaps(Estate estate)
     {
         World.Trace.Tell($"node {enclave.Node} is lost with its disk");
         estate.Lost.Add(enclave);
+        estate.Troubles.OnNodeLost(enclave.Node);
+        estate.Troubles.CountsLost.IsSet |= !estate.Setup.IsShared;
         enclave.Kill();
     }
 
     // Nothing notices a node that goes back together with its witnesses (threat-model.md). So it happens once, beside the same peers.
-    public void PutDiskBack(Dice dice)
+    public SimulatedEnclave? PutDiskBack(Dice dice)
     {
         var enclave = dice.Of(estate.Enclaves);
         if (estate.Lost.Count > 0 || estate.Devices.Any(node => _disks.GetValueOrDefault(node.Key).Device != node.Value))
         {
             World.Trace.Tell("no disk goes back, since a node was lost after the copy");
-            return;
+            return null;
         }
 
         World.Trace.Tell($"node {enclave.Node} starts from a copy of its disk");
         estate.Lost.Add(enclave);
         enclave.PutBack(_disks[enclave.Node].Disk);
         enclave.Start();
+        estate.Troubles.OnNodeLost(enclave.Node);
+        estate.Troubles.CountsLost.IsSet = true;
+        _disks.Clear();
+        return enclave;
+    }
+
+    /// <summary>A disk goes back. Its witnesses notice, and the administrators let the node go on all the same.</summary>
+    public async Task RestoreNodeAsync(Dice dice)
+    {
+        if (PutDiskBack(dice) is not { } enclave)
+            return;
+        var losses = estate.Troubles.Losses;
+        await World.SleepAsync(12);
+        var status = await estate.Home.Grid.GetNodeAsync(enclave.Node, default).OrSetback();
+        if (status is not { Phase: "held", VersionedPart: { } part })
+            return;
+        estate.Judge.Forget(estate.Devices[enclave.Node]);
+        await estate.Admins.EnactAsync(
+            estate.Home,
+            estate.Admins.Papers.Restore(enclave.Node.Index, part) with
+            {
+                Freezes = estate.Admins.PinnedFreezes,
+            }
+        );
+        World.Reach(Mark.NodeRestored);
+        if (estate.Troubles.Losses == losses)
+            estate.Lost.Remove(enclave);
     }
 
     public Task KillSiloAsync(Dice dice)
@@ -102,14 +142,9 @@ internal sealed class Mishaps(Estate estate)
         return site.RestartAsync(() => World.Trace.Tell($"the silo of {site.Name} is killed"), dice.Of(0, 2, 10));
     }
 
-    public async Task FailCommitsAsync(Dice dice)
-    {
-        var (site, outage) = (dice.Of(estate.Sites), Task.CompletedTask);
-        await site.WhileUpAsync(() =>
-            outage = LastAsync($"commits of {site.Name} fail", dice, fail => site.Database.Outage = fail ? dice : null)
-        );
-        await outage;
-    }
+    public Task FailCommitsAsync(Dice dice) => AtDatabaseAsync(dice, "fails commits", (database, on) => database.Outage = on ? dice : null);
+
+    public Task FillDiskAsync(Dice dice) => AtDatabaseAsync(dice, "has a full disk", (database, on) => database.IsFull = on);
 
     public Task FailOverAsync(Dice dice)
     {
@@ -130,13 +165,21 @@ internal sealed class Mishaps(Estate estate)
         {
             World.Trace.Tell($"{site.Name} starts with an empty database");
             estate.HasForgotten = true;
+            estate.Troubles.OnDatabaseLost();
             site.Database.Wipe();
         });
     }
 
+    private async Task AtDatabaseAsync(Dice dice, string what, Action<SimulatedDatabase, bool> set)
+    {
+        var (site, outage) = (dice.Of(estate.Sites), Task.CompletedTask);
+        await site.WhileUpAsync(() => outage = LastAsync($"the database of {site.Name} {what}", dice, on => set(site.Database, on)));
+        await outage;
+    }
+
     private void GoBack((Site Site, string Folder, TimeSpan Taken) copy, string how)
     {
-        World.Trace.Tell($"the database of {copy.Site.Name} goes back to {copy.Taken:mm\\:ss\\.fff}, {how}");
+        World.Trace.Tell($"the database of {copy.Site.Name} goes back to {Trace.Format(copy.Taken)}, {how}");
         estate.HasForgotten = true;
         copy.Site.Database.GoBackTo(copy.Folder);
     }

@@ -3,19 +3,27 @@ namespace VaultGrid.Simulation;
 /// <summary>Everybody and everything in one life, and the operator's round.</summary>
 internal sealed class Scene
 {
+    // The revocation lists last six days, and the repair may have to wait for a total.
+    private static readonly TimeSpan LongestStorm = TimeSpan.FromDays(4.5);
+
     private readonly List<NodeReplacing> _replacing;
+    private readonly LimitedKey? _limited;
     private Task _attending = Task.CompletedTask;
 
     public Scene(World world, Setup setup)
     {
-        var dice = world.Dice.For("setup");
-        Estate = new Estate(world, setup.Sites, setup.Nodes);
+        Estate = new Estate(world, setup);
         Mishaps = new Mishaps(Estate);
+        Freezing = new Freezing(this);
         _replacing = [.. Estate.Sites.Select(site => new NodeReplacing(Estate, site))];
         if (setup.HasWallet)
-            Business = new Business(new Desk(Estate, new SimulatedChain(world, Estate.Home, setup.IsBitcoin, dice), setup, dice));
+            Business = new Business(this, new Desk(Estate));
+        else if (setup.Has(Feature.Total))
+            _limited = new LimitedKey(this);
         var policy = Business?.Desk.FirstPolicy() ?? PlainPolicy(setup.Kind);
-        Key = setup.Kind.IsShared() ? new SharedKey(Estate, policy, setup.Kind, setup.Holders) : new CopiedKey(Estate, policy);
+        if (_limited is not null)
+            policy = LimitedKey.Limiting(policy);
+        Key = setup.IsShared ? new SharedKey(Estate, policy, setup.Kind, setup.Holders) : new CopiedKey(Estate, policy);
     }
 
     public Estate Estate { get; }
@@ -23,6 +31,8 @@ internal sealed class Scene
     public World World => Estate.World;
 
     public Mishaps Mishaps { get; }
+
+    public Freezing Freezing { get; }
 
     public KeptKey Key { get; }
 
@@ -41,21 +51,56 @@ internal sealed class Scene
         await Key.BackUpAsync();
     }
 
-    /// <summary>The first day. Answers the programs that run from then on.</summary>
-    public async Task<IReadOnlyList<Task>> OpenAsync()
+    /// <summary>The first day.</summary>
+    public async Task OpenAsync()
     {
         await FoundAsync();
-        if (Business is null)
-            await Key.SignAsync(Estate.Home);
-        var programs = Business is null ? [] : await Business.OpenAsync(Key.Key);
+        await (Business?.OpenAsync(Key.Key) ?? SignAsync(Estate.Home));
         await Mishaps.CopyAsync();
         if (Business is null || World.Dice.For("first payment").OneIn(2))
-            return programs;
+            return;
 
         // So that even an early loss of the database has something to forget.
-        var paying = Business.Withdrawals.FollowAsync(Business.Withdrawals.AddPlain(Desk.Hot));
+        Business.Withdrawals.Follow(Business.Orders.Small(Business.Desk.Hot));
         await World.SleepAsync(6);
-        return [.. programs, paying];
+    }
+
+    /// <summary>Has a key without a wallet sign. Under a total, dice choose the amounts.</summary>
+    public async Task SignAsync(Site site, Dice? dice = null)
+    {
+        var asked = World.Now;
+        await (
+            _limited is null ? Key.SignAsync(site)
+            : dice is null ? _limited.SignAsync(1)
+            : _limited.SpendAsync(dice)
+        );
+        Freezing.OnSigned("a signature", isOwnCall: false, asked);
+    }
+
+    /// <summary>Ends the mishaps that pass by themselves.</summary>
+    public async Task CalmAsync()
+    {
+        await Mishaps.EndAsync();
+        foreach (var node in Business?.Desk.Chains.SelectMany(chain => chain.Ledger.Nodes) ?? [])
+            node.Recover();
+        Estate.Troubles[Part.Chain].IsSet = false;
+    }
+
+    /// <summary>Hours without work.</summary>
+    public async Task IdleAsync(TimeSpan time)
+    {
+        await World.SleepAsync(2);
+        if (World.Now + time < LongestStorm)
+            Leap(time);
+    }
+
+    /// <summary>Calls that are under way may expire by it, so it counts as trouble.</summary>
+    public void Leap(TimeSpan time)
+    {
+        World.Clock.Leap(time);
+        World.Trace.Tell($"{time.TotalHours} hours have passed");
+        World.Reach(Mark.ThirdDay, World.Now.Days >= 2);
+        Estate.Troubles[Part.Grid].Touch();
     }
 
     /// <summary>The operator does what the manual says about all that has happened. There is one operator, so rounds are shared.</summary>
@@ -65,12 +110,15 @@ internal sealed class Scene
 
     private async Task MendAsync()
     {
+        var losses = Estate.Troubles.Losses;
         await ReplaceNodesAsync();
         await Key.MendAsync();
         if (Business is not null)
-            await Business.RepairAsync(mayAcceptLacks: 2 * Estate.Replaced >= Estate.Home.Enclaves.Count);
+            await Business.Operator.RepairAsync(mayAcceptLacks: 2 * Estate.Replaced >= Estate.Home.Enclaves.Count);
         if (Business is not null && Estate is { HasForgotten: true, Replaced: > 0 })
-            await Business.AdoptAsync();
+            await Business.Operator.AdoptAsync();
+        if (Estate.Troubles.Losses == losses)
+            Estate.Troubles.OnMended();
     }
 
     private async Task ReplaceNodesAsync()

@@ -1,57 +1,92 @@
+using System.Text.Json;
+using static VaultGrid.Simulation.Feature;
+
 namespace VaultGrid.Simulation;
 
-/// <summary>A grid and its key. The last digit of a seed chooses one.</summary>
-internal sealed record Setup(string Name, KeyKind Kind, int Holders, int Nodes)
+/// <summary>A grid, its key and its desk, written as features such as <c>evm+ecdsa+total</c>.</summary>
+internal sealed record Setup(Feature Features)
 {
-    public static readonly Setup Evm = new("wallet on an EVM chain", KeyKind.Ecdsa, Holders: 3, Nodes: 3) { HasWallet = true };
-    private static readonly Setup Bitcoin = Evm with { Name = "wallet on Bitcoin", IsBitcoin = true };
+    private const int Always = 100;
 
-    private static readonly Setup[] All =
+    // Whether a feature fits depends only on the rows above it.
+    private static readonly (Feature Feature, int Percent, Func<Setup, bool> Fits)[] Table =
     [
-        new("shared ECDSA key (3,1)", KeyKind.Ecdsa, Holders: 3, Nodes: 4),
-        new("shared ECDSA key (4,1)", KeyKind.Ecdsa, Holders: 4, Nodes: 5),
-        new("shared Schnorr key (3,1)", KeyKind.Ed25519, Holders: 3, Nodes: 6),
-        new("cluster key", KeyKind.Bip32, Holders: 3, Nodes: 3),
-        new("shared ECDSA key across four sites", KeyKind.Ecdsa, Holders: 4, Nodes: 1) { Sites = 4 },
-        Evm,
-        Evm,
-        Bitcoin,
-        Bitcoin,
-        Evm with
-        {
-            Name = "wallet of a user's own key",
-            Kind = KeyKind.Bip32,
-            HasOwnKey = true,
-        },
+        (Evm, 68, _ => true),
+        (Bitcoin, 25, _ => true),
+        (OwnKey, 8, setup => setup.Features == Evm),
+        (Schnorr, 20, setup => !setup.HasWallet),
+        (ClusterKey, 35, setup => !setup.Has(OwnKey | Schnorr)),
+        (Ecdsa, Always, setup => !setup.Has(OwnKey | Schnorr | ClusterKey)),
+        (FourSites, 8, setup => setup.Has(Ecdsa)),
+        (FourHolders, 25, setup => setup.IsOneSite),
+        (SpareNode, 30, setup => setup is { IsWholeDesk: true, IsShared: true }),
+        (Treasury, 50, setup => setup.HasRules),
+        (Token, 35, setup => setup.IsWholeDesk && setup.Has(Evm)),
+        (Each, 50, setup => setup.IsWholeDesk),
+        (Total, 40, setup => setup.IsOneSite && !setup.Has(OwnKey | Schnorr)),
+        (QuorumTotal, 20, setup => setup.IsWholeDesk),
+        (Delay, 10, setup => setup.IsWholeDesk),
+        (Book, 50, setup => setup.IsWholeDesk),
+        (Screening, 35, setup => setup.IsWholeDesk),
+        (Webhook, 40, setup => setup.IsWholeDesk),
+        (SlowPolls, 70, setup => setup is { HasWallet: true, IsOneSite: true }),
     ];
 
-    public int Sites { get; init; } = 1;
+    public static IEnumerable<string> FeatureNames => Table.Select(row => NameOf(row.Feature));
 
-    public bool HasWallet { get; init; }
+    public KeyKind Kind =>
+        Has(Ecdsa) ? KeyKind.Ecdsa
+        : Has(Schnorr) ? KeyKind.Ed25519
+        : KeyKind.Bip32;
 
-    public bool IsBitcoin { get; init; }
+    public bool IsShared => Has(Ecdsa | Schnorr);
 
-    public bool HasOwnKey { get; init; }
+    public bool IsOneSite => !Has(FourSites);
 
-    /// <summary>True where the dice don't decide that.</summary>
-    public bool IsScreened { get; init; }
+    public bool HasWallet => Has(Evm | Bitcoin);
 
-    /// <summary>Likewise. Such a wallet isn't screened.</summary>
-    public bool HasTotal { get; init; }
+    /// <summary>True for a wallet whose key is the grid's.</summary>
+    public bool HasRules => HasWallet && !Has(OwnKey);
 
-    /// <summary>The ten thousands give some wallets a fourth holder, other sites, or a screener.</summary>
-    public static Setup Of(int seed) =>
-        (All[seed % All.Length], seed / 10_000 % 10) switch
-        {
-            ({ HasWallet: true } wallet, 1 or 2) => wallet with { Name = $"{wallet.Name} with four holders", Holders = 4, Nodes = 4 },
-            ({ HasWallet: true, HasOwnKey: false } wallet, 3) => wallet with
-            {
-                Name = $"{wallet.Name} across four sites",
-                Holders = 4,
-                Nodes = 1,
-                Sites = 4,
-            },
-            ({ HasWallet: true, HasOwnKey: false } wallet, 4) => wallet with { Name = $"screened {wallet.Name}", IsScreened = true },
-            var (usual, _) => usual,
-        };
+    /// <summary>True with own calls and deposits. Across sites, own calls under pins would need a client that reaches each site.</summary>
+    public bool IsWholeDesk => HasRules && IsOneSite;
+
+    public int Sites => IsOneSite ? 1 : 4;
+
+    public int Holders => Has(FourHolders | FourSites) ? 4 : 3;
+
+    public int NodesPerSite => IsOneSite ? Holders + SpareNodes : 1;
+
+    private int SpareNodes =>
+        Has(Schnorr) ? 3
+        : Has(SpareNode) || (IsShared && !HasWallet) ? 1
+        : 0;
+
+    public static Setup Draw(int seed) => Choose((name, percent) => new Dice((ulong)seed).For($"has {name}").Below(Always) < percent);
+
+    /// <exception cref="FormatException">The message says what is wrong.</exception>
+    public static Setup Parse(string text)
+    {
+        var named = text.Split('+');
+        if (named.Except(FeatureNames).FirstOrDefault() is { } unknown)
+            throw new FormatException($"there is no feature '{unknown}'; the features are {string.Join(", ", FeatureNames)}");
+        var setup = Choose((name, percent) => percent == Always || named.Contains(name));
+        return named.Except(setup.Names()).FirstOrDefault() is { } unfit
+            ? throw new FormatException($"'{unfit}' doesn't go with {setup}")
+            : setup;
+    }
+
+    /// <summary>True where it has any of these.</summary>
+    public bool Has(Feature any) => (Features & any) != None;
+
+    public override string ToString() => string.Join('+', Names());
+
+    private static Setup Choose(Func<string, int, bool> isChosen) =>
+        Table.Aggregate(new Setup(None), (setup, row) =>
+            row.Fits(setup) && isChosen(NameOf(row.Feature), row.Percent) ? new(setup.Features | row.Feature) : setup
+        );
+
+    private static string NameOf(Feature feature) => JsonNamingPolicy.KebabCaseLower.ConvertName(feature.ToString());
+
+    private IEnumerable<string> Names() => Table.Select(row => row.Feature).Where(Has).Select(NameOf);
 }

@@ -11,6 +11,9 @@ internal sealed class Network(Dice dice)
 
     public bool IsLossy { get; set; }
 
+    /// <summary>While true, some calls between grains time out, as between two silos.</summary>
+    public bool HasTimeouts { get; set; }
+
     /// <summary>From here on, nothing depends on the calls so far.</summary>
     public void DrawFrom(Dice next)
     {
@@ -26,6 +29,8 @@ internal sealed class Network(Dice dice)
     }
 
     public bool Loses(string way) => IsLossy && DiceOf(way).OneIn(15);
+
+    public bool TimesOut(string way) => HasTimeouts && DiceOf(way).OneIn(60);
 
     private Dice DiceOf(string way) => _ways.TryGetValue(way, out var known) ? known : _ways[way] = _dice.For(way);
 }

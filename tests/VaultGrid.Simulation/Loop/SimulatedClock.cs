@@ -54,6 +54,20 @@ internal sealed class SimulatedClock(DateTimeOffset start, Action<long> onMoved)
             _due.Clear();
     }
 
+    /// <summary>Skips hours without their polls. Short timers keep their rest, and others that came due ring in a minute.</summary>
+    public void Leap(TimeSpan time)
+    {
+        lock (_gate)
+        {
+            var before = _now;
+            _now += time.Ticks;
+            var timers = _due.UnorderedItems.ToList();
+            _due.Clear();
+            foreach (var (alarm, (due, setting)) in timers)
+                _due.Enqueue(alarm, (Math.Max(due, _now + Math.Min(due - before, TimeSpan.TicksPerMinute)), setting));
+        }
+    }
+
     /// <summary>Runs work that waits for real threads. It begins on an idle loop, and no time passes until it ends.</summary>
     public async Task StandStillAsync(Func<Task> work)
     {

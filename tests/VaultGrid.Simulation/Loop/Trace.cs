@@ -13,7 +13,10 @@ internal sealed class Trace(SimulatedClock clock)
 
     public string Calls => _calls.ToString();
 
-    private string Now => clock.Elapsed.ToString(@"mm\:ss\.fff", CultureInfo.InvariantCulture);
+    private string Now => Format(clock.Elapsed);
+
+    public static string Format(TimeSpan time) =>
+        string.Create(CultureInfo.InvariantCulture, $@"{(int)time.TotalHours}:{time:mm\:ss\.fff}");
 
     public void Tell(string what)
     {

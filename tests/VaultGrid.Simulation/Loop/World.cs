@@ -36,17 +36,44 @@ internal sealed class World : IDisposable
 
     public DirectoryInfo Folder { get; } = Directory.CreateTempSubdirectory("vg-simulation-");
 
-    /// <summary>Ends with the first broken promise.</summary>
+    /// <summary>Ends with the first broken promise that isn't known to break.</summary>
     public Task<Failure> Failure => _failure.Task;
+
+    public IReadOnlySet<Promise> KnownToBreak { get; set; } = new HashSet<Promise>();
+
+    public List<Failure> KnownFailures { get; } = [];
+
+    public Dictionary<Mark, int> Marks { get; } = [];
+
+    public Dictionary<string, int> Allowances { get; } = [];
+
+    public TimeSpan Now => Clock.Elapsed;
 
     public Task SleepAsync(double seconds) => Task.Delay(TimeSpan.FromSeconds(seconds), Clock);
 
     public void OnActed() => Acted?.Invoke();
 
+    public void Reach(Mark mark, bool isReached = true)
+    {
+        if (isReached)
+            Marks[mark] = Marks.GetValueOrDefault(mark) + 1;
+    }
+
+    public void Allow(Allowance allowance)
+    {
+        Allowances[allowance.Name] = Allowances.GetValueOrDefault(allowance.Name) + 1;
+        Trace.Call($"the judge allows for {allowance.Name}");
+    }
+
     public void Break(Promise promise, string how)
     {
-        if (_failure.TrySetResult(new Failure(promise, how)))
-            Trace.Tell($"BROKEN {promise}: {how}");
+        if (Failure.IsCompleted || KnownFailures.Exists(known => known.Promise == promise))
+            return;
+        Trace.Tell($"BROKEN {promise}: {how}");
+        if (KnownToBreak.Contains(promise))
+            KnownFailures.Add(new(promise, how));
+        else
+            _failure.SetResult(new(promise, how));
     }
 
     /// <summary>Runs work that nobody may await. An exception breaks a promise.</summary>

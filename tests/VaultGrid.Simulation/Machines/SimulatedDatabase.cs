@@ -7,6 +7,7 @@ namespace VaultGrid.Simulation;
 internal sealed class SimulatedDatabase(World world, string folder)
 {
     private const int IoError = 10;
+    private const int DiskFull = 13;
 
     private readonly HashSet<SqliteFile> _open = [];
     private int _copies;
@@ -15,6 +16,9 @@ internal sealed class SimulatedDatabase(World world, string folder)
 
     /// <summary>While set, these dice fail commits, before or after they act.</summary>
     public Dice? Outage { get; set; }
+
+    /// <summary>While true, no commit acts.</summary>
+    public bool IsFull { get; set; }
 
     public ICommitGate GateFor(ProcessClock silo) => new Gate(this, silo);
 
@@ -57,8 +61,8 @@ internal sealed class SimulatedDatabase(World world, string folder)
 
     private async Task<T> CommitAsync<T>(ProcessClock silo, SqliteFile file, Func<SqliteSession, T> change)
     {
-        var fails = Outage?.OneIn(3) is true;
-        var commit = silo.IsDead || (fails && Outage!.OneIn(2)) ? null : file.WriteAsync(change);
+        var fails = IsFull || Outage?.OneIn(3) is true;
+        var commit = silo.IsDead || IsFull || (fails && Outage!.OneIn(2)) ? null : file.WriteAsync(change);
         if (commit is not null)
         {
             Loop.Block(commit);
@@ -68,7 +72,7 @@ internal sealed class SimulatedDatabase(World world, string folder)
         }
 
         await world.Network.TravelAsync("commit", silo).ConfigureAwait(false);
-        return fails ? throw new SqliteException("the database is out", IoError) : await commit!;
+        return fails ? throw new SqliteException("the database is out", IsFull ? DiskFull : IoError) : await commit!;
     }
 
     private sealed class Gate(SimulatedDatabase database, ProcessClock silo) : ICommitGate

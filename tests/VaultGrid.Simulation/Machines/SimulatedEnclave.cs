@@ -13,6 +13,9 @@ internal sealed class SimulatedEnclave(World world, NodeId node, DirectoryInfo d
     /// <summary>Tells the bytes of each call and its answer.</summary>
     public event Action<EnclaveCallKind, int>? Answered;
 
+    /// <summary>It was killed without its last word.</summary>
+    public event Action? Crashed;
+
     public NodeId Node => node;
 
     public bool HasWitnesses { get; init; } = true;
@@ -32,6 +35,8 @@ internal sealed class SimulatedEnclave(World world, NodeId node, DirectoryInfo d
 
     public bool IsRunning => _running is not null;
 
+    public bool IsMember => _running?.Vault.State.Phase == EnclavePhase.Member;
+
     /// <summary>Ends when it isn't paused.</summary>
     public Task Awake => _pause?.Task ?? Task.CompletedTask;
 
@@ -47,20 +52,19 @@ internal sealed class SimulatedEnclave(World world, NodeId node, DirectoryInfo d
         _running = (vault, new EnclaveCore(vault, adapter, world.Clock, Nonces));
     }
 
-    /// <summary>kill -9. The vault is closed first, so the core can write no last word.</summary>
+    /// <summary>kill -9.</summary>
     public void Kill()
     {
-        _running?.Vault.Dispose();
-        _running?.Core.Dispose();
-        _running = null;
-        Resume();
+        if (IsRunning)
+            Crashed?.Invoke();
+        Close();
     }
 
     /// <summary>kill -TERM.</summary>
     public void Stop()
     {
         _running?.Core.Stop();
-        Kill();
+        Close();
     }
 
     /// <summary>What only a compromised enclave does: it goes on without its counts of totals.</summary>
@@ -126,5 +130,14 @@ internal sealed class SimulatedEnclave(World world, NodeId node, DirectoryInfo d
         if (Intercept is not null && answer.Is(out var honest, out _))
             answer = Intercept(kind, honest);
         return Liar?.Change(kind, answer) ?? answer;
+    }
+
+    // The vault is closed first, so the core can write no last word.
+    private void Close()
+    {
+        _running?.Vault.Dispose();
+        _running?.Core.Dispose();
+        _running = null;
+        Resume();
     }
 }

@@ -55,15 +55,27 @@ internal sealed class SimulatedSilo(World world, SimulatedDatabase database, Fun
 
     async Task IOutgoingGrainCallFilter.Invoke(IOutgoingGrainCallContext context)
     {
-        if (context.InterfaceMethod?.DeclaringType is { } grain && grain.Assembly == typeof(IGridGrain).Assembly)
+        if (context.InterfaceMethod?.DeclaringType is not { } grain || grain.Assembly != typeof(IGridGrain).Assembly)
         {
-            var way = $"{grain.Name}.{context.MethodName}";
-            await world.Network.TravelAsync(way, Clock);
-            if (grain != typeof(IEnclaveGrain))
-                world.Trace.Call(way);
+            await context.Invoke();
+            return;
         }
 
+        var way = $"{grain.Name}.{context.MethodName}";
+        await world.Network.TravelAsync(way, Clock);
+        if (grain != typeof(IEnclaveGrain))
+            world.Trace.Call(way);
+        MayTimeOut("before");
         await context.Invoke();
+        MayTimeOut("after");
+
+        void MayTimeOut(string when)
+        {
+            if (!world.Network.TimesOut(way))
+                return;
+            world.Trace.Call($"{way} times out {when} it has acted");
+            throw new TimeoutException($"{way} has no answer in time");
+        }
     }
 
     private static Type OfOrleans(string name) => Type.GetType($"Orleans.Runtime.{name}, Orleans.Runtime", throwOnError: true)!;

@@ -80,6 +80,8 @@ internal sealed class Site(World world, ClusterId cluster, IReadOnlyList<Simulat
             ["VaultGrid:Name"] = Name,
             ["VaultGrid:Storage:Kind"] = "sqlite",
             ["VaultGrid:Storage:Directory"] = Database.Folder,
+            // SQLite dates events by the real clock, which is years from the simulated one.
+            ["VaultGrid:Storage:KeepEvents"] = "3650.00:00:00",
             ["VaultGrid:Health:Port"] = "0",
             ["VaultGrid:Grains:Rights:OpenUntilApproved"] = "true",
         };
@@ -89,8 +91,8 @@ internal sealed class Site(World world, ClusterId cluster, IReadOnlyList<Simulat
             settings[$"VaultGrid:Enclaves:{place}:Socket"] = $"/unused/{place}.sock";
         }
 
-        // A silo that can't write at its start would only be started again.
-        Database.Outage = null;
+        // A silo that fails at its start would only be started again.
+        (Database.Outage, Database.IsFull, world.Network.HasTimeouts) = (null, false, false);
         var silo = new SimulatedSilo(world, Database, node => enclaves.FirstOrDefault(enclave => enclave.Node == node));
         await silo.Build(settings, Configure).StartAsync();
         _silo = silo;

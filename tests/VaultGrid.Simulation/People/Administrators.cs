@@ -9,6 +9,7 @@ internal sealed class Administrators
 
     private readonly World _world;
     private readonly SiteAdmins _offices;
+    private readonly Dictionary<RequestId, TimeSpan> _approved = [];
 
     public Administrators(World world, int sites)
     {
@@ -71,14 +72,18 @@ internal sealed class Administrators
         }
     }
 
-    /// <summary>Approves a request that waits in the inbox.</summary>
-    public async Task ApproveAsync(Site site, RequestId id)
+    /// <summary>Approves a request that waits in the inbox, and answers when it last lacked an approval.</summary>
+    public async Task<TimeSpan> ApproveAsync(Site site, RequestId id)
     {
         var filed = await site.Grid.GetRequestAsync(id, default).OrSetback();
-        if (filed.State != "open")
-            return;
-        foreach (var yes in Approve(RequestDocument.Parse(filed.Request!.Value.Span).Value.Request).Approvals.Skip(filed.Approvals))
+        var approvals = filed.State == "open" ? Approve(RequestDocument.Parse(filed.Request!.Value.Span).Value.Request).Approvals : [];
+        foreach (var yes in approvals.Skip(filed.Approvals))
+        {
+            _approved[id] = _world.Now;
             await site.Grid.ApproveAsync(id, yes, default).OrSetback();
+        }
+
+        return _approved.GetValueOrDefault(id);
     }
 
     /// <summary>The freezes in their pins, which go into every restore.</summary>

@@ -3,17 +3,27 @@ namespace VaultGrid.Simulation;
 /// <summary>The sites and their people, and what the operator knows of the machines without asking the grid.</summary>
 internal sealed class Estate
 {
-    public Estate(World world, int sites, int nodes)
+    public Estate(World world, Setup setup)
     {
+        var (sites, nodes) = (setup.Sites, setup.NodesPerSite);
+        (Setup, Troubles) = (setup, new Troubles(world));
         (World, Admins, Judge) = (world, new Administrators(world, sites), new KeyJudge(world));
         Sites = [.. Enumerable.Range(1, sites).Select(number => NewSite(new ClusterId((uint)number), nodes))];
         Enclaves = [.. Sites.SelectMany(site => site.Enclaves)];
         Lost = [.. Enclaves];
+        foreach (var enclave in Enclaves)
+            enclave.Crashed += () => Troubles.Crashes.Add(world.Now);
+        if (setup.Has(Feature.SlowPolls))
+            PollSlowly();
         foreach (var site in Sites.Where(_ => sites > 1))
             site.Configure += services => JoinedSites.Attach(services, site.Relay, Sites.Select(each => each.Relay));
     }
 
     public World World { get; }
+
+    public Setup Setup { get; }
+
+    public Troubles Troubles { get; }
 
     public Administrators Admins { get; }
 
@@ -24,6 +34,9 @@ internal sealed class Estate
     public Site Home => Sites[0];
 
     public IReadOnlyList<SimulatedEnclave> Enclaves { get; }
+
+    /// <summary>Always the same node, since f is 1.</summary>
+    public SimulatedEnclave Liar => World.Dice.For("liar").Of(Enclaves);
 
     /// <summary>The nodes that wait for a new machine. At first all do.</summary>
     public HashSet<SimulatedEnclave> Lost { get; }
@@ -36,6 +49,12 @@ internal sealed class Estate
 
     /// <summary>How many machines have taken a lost one's place.</summary>
     public int Replaced { get; set; }
+
+    /// <summary>When holders were to leave, by a resharing or by the restore of a cluster key.</summary>
+    public List<TimeSpan> HolderChanges { get; } = [];
+
+    /// <summary>True once a machine that held the key may be gone for good.</summary>
+    public bool HasFormerHolders => Replaced + HolderChanges.Count + Judge.Restores > 0;
 
     /// <summary>When the mishaps end, no new machine is at hand at first.</summary>
     public bool AwaitsSpare { get; set; }
@@ -59,6 +78,12 @@ internal sealed class Estate
             await site.EndAsync();
         foreach (var enclave in Enclaves)
             enclave.Kill();
+    }
+
+    private void PollSlowly()
+    {
+        foreach (var (name, seconds) in new[] { ("CheckEvery", 15), ("SharedKeys:TendEvery", 20) })
+            Home.Settings[$"VaultGrid:Grains:{name}"] = TimeSpan.FromSeconds(seconds * World.Dice.For(name).Between(1, 2)).ToString();
     }
 
     private Site NewSite(ClusterId cluster, int nodes)

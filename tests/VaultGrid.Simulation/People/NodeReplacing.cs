@@ -18,6 +18,7 @@ internal sealed class NodeReplacing(Estate estate, Site site)
         {
             estate.Lost.Remove(enclave);
             estate.Replaced += estate.Devices.ContainsKey(enclave.Node) ? 1 : 0;
+            estate.World.Reach(Mark.NodeReplaced, estate.Devices.ContainsKey(enclave.Node));
             enclave.Wipe();
             enclave.Start();
         }

@@ -2,15 +2,23 @@ namespace VaultGrid.Simulation;
 
 internal static class Shrinker
 {
-    /// <summary>Leaves out each step without which the same promise still breaks. Later steps go first, since they move nothing.</summary>
-    public static async Task<(Plan Plan, LifeReport Report)> ShrinkAsync(Plan plan, LifeReport report, Func<Plan, Task<LifeReport>> live)
+    /// <summary>Leaves out ever smaller runs of steps, while the promise breaks. Later steps move nothing, and go first.</summary>
+    public static async Task<(Plan Plan, LifeReport Report)> ShrinkAsync(
+        Plan plan,
+        LifeReport report,
+        Promise promise,
+        Func<Plan, Task<LifeReport>> live
+    )
     {
-        foreach (var step in plan.Steps.Reverse())
+        for (var size = (plan.Steps.Count + 1) / 2; size > 0; size /= 2)
         {
-            var shorter = plan.Without(step);
-            var tried = await live(shorter);
-            if (tried.Failure?.Promise == report.Failure!.Promise)
-                (plan, report) = (shorter, tried);
+            foreach (var run in plan.Steps.Chunk(size).Reverse())
+            {
+                var shorter = plan.Without(run);
+                var tried = await live(shorter);
+                if (tried.Breaks(promise))
+                    (plan, report) = (shorter, tried);
+            }
         }
 
         return (plan, report);

@@ -12,22 +12,25 @@ internal sealed class SimulateCommand : RootCommand
 
     private readonly Argument<string[]> _lives = new("lives")
     {
-        Description = "SEED or SEED/STEP,STEP…, else VAULTGRID_SEED; a single one tells its story",
+        Description = "SEED[+FEATURE…][/STEP,STEP…], else VAULTGRID_SEED; a single one tells its story",
     };
     private readonly Option<int?> _seeds = Number("--seeds", "Run so many new seeds instead of the listed lives", min: 1);
     private readonly Option<int?> _from = Number("--from", "The first of them; else it is drawn", min: 0, int.MaxValue - MaxCount);
     private readonly Option<int?> _shrink = Number("--shrink", "Shrink so many failures; else one", min: 0);
     private readonly Option<int?> _workers = Number("--workers", "Lives at a time; else one for each processor", min: 1);
+    private readonly Option<Promise?> _hunt = new("--hunt") { Description = "Treat this known failure as a new one", HelpName = "promise" };
+    private readonly Option<bool> _verbose = new("--verbose") { Description = "Name the marks and save the calls of every life" };
 
     public SimulateCommand()
         : base(
             "Runs lives of a grid under a simulated clock. Exit code 1: a life didn't end as expected. 2: wrong usage. 130: interrupted."
+                + $"\n\nFeatures: {string.Join(", ", Setup.FeatureNames)}"
                 + $"\n\nWork: {string.Join(", ", StepKinds.Work.Select(kind => kind.Name))}"
                 + $"\n\nMishaps: {string.Join(", ", StepKinds.Mishaps.Select(kind => kind.Name))}"
         )
     {
         Add(_lives);
-        foreach (var option in (Option[])[_seeds, _from, _shrink, _workers])
+        foreach (var option in (Option[])[_seeds, _from, _shrink, _workers, _hunt, _verbose])
             Add(option);
         SetAction(ExploreAsync);
     }
@@ -70,7 +73,11 @@ internal sealed class SimulateCommand : RootCommand
         List<ListedLife> lives = [.. Choose(given)];
         var seeds = given.GetValue(_seeds) is null ? "" : $", from seed {lives[0].Plan.Seed}";
         await Console.Error.WriteLineAsync($"lives to run: {lives.Count}{seeds}");
-        var run = new Exploration(Console.Out, given.GetValue(_shrink) ?? 1, interruption);
+        var run = new Exploration(Console.Out, given.GetValue(_shrink) ?? 1, interruption)
+        {
+            Hunted = given.GetValue(_hunt),
+            TellsAll = given.GetValue(_verbose),
+        };
         return await run.RunAsync(lives, given.GetValue(_workers) ?? Environment.ProcessorCount) ? 0 : 1;
     }
 

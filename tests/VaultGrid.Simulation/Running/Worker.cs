@@ -46,7 +46,7 @@ internal sealed class Worker(CancellationToken interruption = default) : IDispos
         await Task.Delay(SignalDelay, interruption);
         var failure = new Failure(Promise.NoFault, answer.IsCompleted ? "its process has died" : "its process never rests");
         Dispose();
-        return new LifeReport(failure, 0, 0, [], "");
+        return new LifeReport(failure);
     }
 
     public void Dispose()

@@ -1,33 +1,31 @@
-using System.Numerics;
-
 namespace VaultGrid.Simulation;
 
-/// <summary>What a listed sender has paid. The screener clears all else, so by the chain alone just this much must stay.</summary>
-internal sealed class ListedFunds(Desk desk)
+/// <summary>What a sanctioned sender has paid. By the chain alone, that much must stay.</summary>
+internal sealed class ListedFunds(World world)
 {
-    private const int Payer = 3;
+    private readonly Dictionary<string, (string Address, Asset Asset)> _payments = [];
 
-    private readonly Dictionary<string, string> _addresses = [];
-
-    public string Sender => desk.Chain.Ledger.PayerAddress(Payer);
-
-    public void Pay(string address, int coins)
+    public string Pay(string address, Asset asset, int amount)
     {
-        _addresses[desk.Chain.Ledger.Pay(address, desk.Chain.Units(coins), Payer)] = address;
-        desk.World.Trace.Tell($"a listed sender pays {coins} to {address}");
+        var hash = asset.PayIn(address, amount, Payer.Sanctioned);
+        _payments[hash] = (address, asset);
+        return hash;
     }
 
+    public bool Has(DepositStatus deposit) => _payments.ContainsKey(deposit.Hash ?? "");
+
     /// <summary>The quorum lets what a transaction has paid go.</summary>
-    public void Release(string hash) => _addresses.Remove(hash);
+    public void Release(string hash) => _payments.Remove(hash);
+
+    public decimal At(string address, Asset asset) =>
+        asset.Sum(asset.PaidTo(address).Where(transfer => _payments.ContainsKey(transfer.Hash)));
 
     public void Check()
     {
-        foreach (var address in _addresses.Values.Distinct())
+        foreach (var (address, asset) in _payments.Values.Distinct())
         {
-            var listed = desk.Chain.PaidTo(address).Where(transfer => _addresses.ContainsKey(transfer.Hash));
-            var gone = listed.Aggregate(BigInteger.Zero, (sum, one) => sum + one.Amount) - desk.Chain.Ledger.BalanceOf(address);
-            if (gone > 0)
-                desk.World.Break(Promise.HeldFundsStay, $"{gone} units more have left {address} than were cleared there");
+            if (At(address, asset) - asset.BalanceOf(address) is > 0 and var gone)
+                world.Break(Promise.HeldFundsStay, $"{gone} {asset.Symbol} more have left {address} than were cleared there");
         }
     }
 }

@@ -18,7 +18,9 @@ internal sealed class PlainSigner(Scene scene, WalletAccountStatus account)
 
     private Desk Desk => scene.Business!.Desk;
 
-    private MemoryChain Ledger => Desk.Chain.Ledger;
+    private SimulatedChain Chain => Desk.Chains.Single(chain => chain.Id == account.Chain);
+
+    private MemoryChain Ledger => Chain.Ledger;
 
     private DerivationPath Path => DerivationPath.Parse(account.Path).Value;
 
@@ -28,12 +30,30 @@ internal sealed class PlainSigner(Scene scene, WalletAccountStatus account)
         new()
         {
             Nodes = [new() { Url = Ledger.Nodes[0].Url }],
-            ChainId = Desk.Chain.IsBitcoin ? null : 31337,
-            Network = Desk.Chain.IsBitcoin ? BitcoinNetwork.Regtest : null,
+            ChainId = Chain.IsBitcoin ? null : 31337,
+            Network = Chain.IsBitcoin ? BitcoinNetwork.Regtest : null,
             Addresses = SimulatedChain.Addresses,
         };
 
-    public byte[] Transfer(ulong nonce, int coins, ulong chain = 31337) => Transaction(nonce, Payee, Desk.Chain.Units(coins), [], chain);
+    /// <summary>A sanctioned sender pays, and at a drawn moment of its screening somebody asks for the whole balance.</summary>
+    public static async Task TakeHeldAsync(Scene scene, Dice dice)
+    {
+        var desk = scene.Business!.Desk;
+        var account = dice.Of(desk.PayingAccounts);
+        var signer = new PlainSigner(scene, await desk.Grid.Wallet.GetAccountAsync(account.Name, default).OrSetback());
+        var deposit = scene.Business.Listed.Pay(account.Address, account.Chain.Coin, 3);
+
+        // Deep enough for a node that lags: without this deposit, the account would rightly be emptied.
+        account.Chain.Ledger.Mine(SimulatedChain.Finality + 4);
+        await scene.World.SleepAsync(dice.Of(0.01, 2, 10));
+        Setbacks.Unless(account.Chain.PaidTo(account.Address).Any(transfer => transfer.Hash == deposit), "the deposit is in no block");
+        Setbacks.Unless(!account.Chain.Ledger.Nodes[0].IsStalled, "the blockchain node lacks the deposit");
+        var all = await signer.AllAsync();
+        await (dice.OneIn(2) ? signer.CallAsync(all) : signer.RequestAsync(all));
+        await signer.SendKeptAsync();
+    }
+
+    public byte[] Transfer(ulong nonce, int coins, ulong chain = 31337) => Transaction(nonce, Payee, Chain.Coin.Units(coins), [], chain);
 
     public static byte[] Transaction(ulong nonce, string to, BigInteger units, byte[] data, ulong chain = 31337) =>
         new Eip1559Transaction
@@ -62,7 +82,7 @@ internal sealed class PlainSigner(Scene scene, WalletAccountStatus account)
 
         using var evm = new EvmChain(Settings, scene.World.Clock, nodes);
         var nonce = await evm.NonceAsync(EthereumAddress.Parse(account.Address).Value).OrSetback();
-        return Transaction(nonce, Payee, Ledger.BalanceOf(account.Address) - (Desk.Chain.Units(1) / 2), []);
+        return Transaction(nonce, Payee, Ledger.BalanceOf(account.Address) - (Chain.Coin.Units(1) / 2), []);
     }
 
     /// <summary>As <c>key sign</c> and the agent ask.</summary>
@@ -95,7 +115,7 @@ internal sealed class PlainSigner(Scene scene, WalletAccountStatus account)
     public async Task SendKeptAsync()
     {
         using var nodes = new MemoryNodeHandler(Ledger);
-        using var bitcoin = Desk.Chain.IsBitcoin ? new BitcoinChain(Settings, scene.World.Clock, nodes) : null;
+        using var bitcoin = Chain.IsBitcoin ? new BitcoinChain(Settings, scene.World.Clock, nodes) : null;
         using var evm = bitcoin is null ? new EvmChain(Settings, scene.World.Clock, nodes) : null;
         foreach (var signed in _kept)
         {

@@ -15,12 +15,15 @@ internal sealed class Adopting(Desk desk, Withdrawals withdrawals)
         foreach (var stranger in listed.Items.Where(stranger => stranger.Hash is not null))
         {
             var payout = new Adoption { Hash = stranger.Hash, Index = stranger.Index };
-            var paid = withdrawals.All.FirstOrDefault(one => one.Order.To == stranger.To);
+            var paid = withdrawals.All.FirstOrDefault(one =>
+                one.Payout.To == stranger.To && one.Asset.Symbol == stranger.Asset && one.Amount == Asset.Parse(stranger.Amount!)
+            );
             desk.World.Trace.Tell($"the operator adopts {stranger.Hash} for {paid?.Id ?? "no order"}");
             var adopted = Wallet.AdoptAsync(account, paid is null ? payout with { None = true } : payout with { Id = paid.Id }, default);
             if ((await adopted).Refusal?.Code == RefusalCode.WalletConflict)
                 adopted = Wallet.AdoptAsync(account, payout with { None = true }, default);
             await adopted.OrSetback();
+            desk.World.Reach(Mark.StrangerAdopted);
         }
     }
 }

@@ -1,94 +1,64 @@
-using System.Globalization;
-using System.Numerics;
 using VaultGrid.Testing.Chains;
 
 namespace VaultGrid.Simulation;
 
-/// <summary>Customers who pay in, and a backend that credits them from the feed and sweeps, as docs/operate/recovery.md says.</summary>
-internal sealed class Deposits(Desk desk)
+internal sealed record DepositAddress(Account Account, string Customer, string Address);
+
+/// <summary>Customers who pay in, and the sweeper.</summary>
+internal sealed class Deposits(Desk desk, ListedFunds listed)
 {
-    private readonly Dictionary<string, string> _customers = [];
-    private readonly Dictionary<string, DepositStatus> _credited = [];
+    /// <summary>The smallest deposit, which is still worth a sweep.</summary>
+    public const int Least = 1;
+
+    private readonly Dictionary<string, DepositAddress> _issued = [];
     private readonly HashSet<string> _excused = [];
-    private string? _cursor;
 
-    public IEnumerable<string> Addresses => _customers.Keys.Except(_excused);
-
-    private MemoryChain Ledger => desk.Chain.Ledger;
-
-    public BigInteger CreditOf(string address) =>
-        _credited.Values.Where(one => one.Address == address).Aggregate(BigInteger.Zero, (sum, one) => sum + UnitsOf(one));
+    public IEnumerable<DepositAddress> Addresses => _issued.Values.Where(at => !_excused.Contains(at.Address));
 
     public async Task DepositAsync(Dice dice)
     {
-        var address = await AddressAsync(dice);
+        var at = await AddressAsync(dice.Of(desk.HotAccounts), dice);
         for (var left = dice.Between(1, 2); left > 0; left--)
         {
-            PayIn(address, dice);
-            await desk.World.SleepAsync(4);
+            PayIn(at, dice);
+            await desk.World.SleepAsync(SimulatedChain.BlockSeconds);
         }
     }
 
-    public async Task<string> AddressAsync(Dice dice)
+    public async Task<DepositAddress> AddressAsync(Account account, Dice dice)
     {
         var customer = $"customer-{dice.Between(1, 4)}";
-        var address = (await desk.Grid.Wallet.GetAddressAsync(Desk.Hot, customer, null, default).OrSetback()).Address;
-        if (!_customers.TryAdd(address, customer) && _customers[address] != customer && !_excused.Contains(address))
-            desk.World.Break(Promise.OneCustomerPerAddress, $"{customer} is given the address of {_customers[address]}");
-        return address;
+        var address = (await desk.Grid.Wallet.GetAddressAsync(account.Name, customer, null, default).OrSetback()).Address;
+        _issued.TryAdd(address, new(account, customer, address));
+        if (_issued[address].Customer != customer && !_excused.Contains(address))
+            desk.World.Break(Promise.OneCustomerPerAddress, $"{customer} is given the address of {_issued[address].Customer}");
+        return _issued[address];
     }
 
-    public void PayIn(string address, Dice dice)
+    public void PayIn(DepositAddress at, Dice dice)
     {
-        var coins = dice.Between(1, 3);
-        var units = desk.Chain.Units(coins);
-        _ = Ledger is MemoryEvm evm && dice.OneIn(3) ? evm.PayThroughContract(address, units) : Ledger.Pay(address, units);
-        desk.World.Trace.Tell($"{_customers[address]} pays in {coins}");
+        var (amount, asset) = (dice.Between(Least, 3), dice.Of(at.Account.Chain.Assets));
+        var payer = desk.IsScreened
+            ? dice.Of(Payer.Customer, Payer.Customer, Payer.Doubtful, Payer.Doubtful, Payer.Sanctioned)
+            : Payer.Customer;
+        desk.World.Trace.Tell($"{at.Customer} gets {amount} {asset.Symbol} from {payer}");
+        if (payer == Payer.Sanctioned)
+            listed.Pay(at.Address, asset, amount);
+        else if (asset is { Contract: null, Chain.Ledger: MemoryEvm evm } && payer == Payer.Customer && dice.OneIn(3))
+            evm.PayThroughContract(at.Address, asset.Units(amount));
+        else
+            asset.PayIn(at.Address, amount, payer);
     }
 
-    public Task RescanAsync(ulong from) => desk.Grid.Wallet.WatchAsync(Desk.Hot, new() { RescanFrom = (long)from }, default).OrSetback();
-
-    /// <summary>Reads the feed to its end.</summary>
-    public async Task CreditAsync()
+    public async Task<IReadOnlyList<SweepStatus>> SweepAsync(Account account)
     {
-        var asked = desk.Grid.Events.ListAsync(new EventQuery { After = _cursor, Types = [EventTypes.DepositFinal] }, default);
-        if ((await asked).Refusal?.Code == RefusalCode.CursorUnknown)
-            _cursor = null;
-        var page = await asked.OrSetback();
-        foreach (var deposit in page.Items.Select(told => told.Data.Deposit!).Where(deposit => deposit.Reference is not null))
-        {
-            if (!MayBeCredited(deposit) && _credited.TryAdd(deposit.Id, deposit))
-                desk.World.Trace.Tell($"{deposit.Reference} is credited {deposit.Amount} of block {deposit.Block}");
-        }
-
-        _cursor = page.Next;
-        if (page.More)
-            await CreditAsync();
-    }
-
-    public async Task<IReadOnlyList<SweepStatus>> SweepAsync()
-    {
-        var sweeper = await Sweeper.OpenAsync(desk.Grid, desk.Backend, Desk.Hot, desk.Verifier, default).OrSetback();
-        return await sweeper.SweepAsync(new SweepOrder { Retry = true }, default).OrSetback();
+        var order = new SweepOrder { Retry = true };
+        if (desk.Gas?.Chain == account.Chain)
+            order = order with { GasAccount = desk.Gas.Name, Thresholds = [new(MemoryEvm.TokenSymbol, $"{Least}")] };
+        var sweeper = await Sweeper.OpenAsync(desk.Grid, desk.Backend, account.Name, desk.Verifier, default).OrSetback();
+        return await sweeper.SweepAsync(order, default).OrSetback();
     }
 
     /// <summary>Once lacks were accepted, the addresses so far are the operator's to compare.</summary>
-    public void Excuse() => _excused.UnionWith(_customers.Keys);
-
-    private static BigInteger UnitsOf(DepositStatus deposit) => BigInteger.Parse(deposit.Units!, CultureInfo.InvariantCulture);
-
-    // Coin from a contract has one id by a trace and another by the balance, so the manual has such sums compared after a restore.
-    private bool MayBeCredited(DepositStatus deposit)
-    {
-        List<DepositStatus> same =
-        [
-            deposit,
-            .. _credited.Values.Where(one => (one.Address, one.BlockHash) == (deposit.Address, deposit.BlockHash)),
-        ];
-        var paid = desk.Chain.PaidTo(deposit.Address).Where(transfer => (long)transfer.Height == deposit.Block);
-        return desk.Estate.HasForgotten
-            && same.Count > 1
-            && same.Exists(one => one.Hash is null)
-            && same.Sum(one => (decimal)UnitsOf(one)) > paid.Sum(one => (decimal)one.Amount);
-    }
+    public void Excuse() => _excused.UnionWith(_issued.Keys);
 }

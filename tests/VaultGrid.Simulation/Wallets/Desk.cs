@@ -1,40 +1,71 @@
 using System.Security.Cryptography;
+using Microsoft.Extensions.DependencyInjection;
 using VaultGrid.Crypto.Ethereum;
 using VaultGrid.Model.Certificates;
-using VaultGrid.Model.Rules;
+using VaultGrid.Silo.Wallets;
 
 namespace VaultGrid.Simulation;
 
-/// <summary>What a custody desk has set up: rules, accounts, pins, and the certificates of its programs.</summary>
+/// <summary>What a custody desk has set up: chains, accounts, pins, and the certificates of its programs.</summary>
 internal sealed class Desk : IDisposable
 {
-    public const string Hot = "hot";
-    public const string Treasury = "treasury";
-
     private (int Foundings, GridVerifier Verifier)? _pinned;
 
-    public Desk(Estate estate, SimulatedChain chain, Setup setup, Dice dice)
+    public Desk(Estate estate)
     {
-        (Estate, Chain) = (estate, chain);
+        Estate = estate;
+        var dice = World.Dice.For("setup");
+        Feature[] families = [Feature.Evm, Feature.Bitcoin];
+        Chains = [.. families.Where(Setup.Has).Select(family => new SimulatedChain(estate, family == Feature.Bitcoin, dice))];
+        estate.Home.Configure += services =>
+            services.AddKeyedSingleton<HttpMessageHandler>(WalletComposition.Section, (silo, _) =>
+                new ChainWire(World, silo.GetRequiredService<TimeProvider>(), Chains)
+            );
+
+        string[] names = Setup.Has(Feature.Treasury) ? ["hot", "treasury"] : ["hot"];
+        PayingAccounts =
+        [
+            .. Chains.SelectMany(chain =>
+                names.Select((name, number) => new Account(chain.IsBitcoin ? $"{name}-btc" : name, chain, number))
+            ),
+        ];
+        Gas = Setup.Has(Feature.Token) ? new Account("gas", Chains[0], number: 3) : null;
+        Payees = new Payees(World);
+
         (Backend, Screener) = (NewIdentity("backend"), NewIdentity("screen"));
-        Reviewer = setup.IsScreened ? NewIdentity("carol") : null;
+        Reviewer = IsScreened ? NewIdentity("carol") : null;
         Grid = estate.Home.GridFor(Backend.Certificate.Identity, World.Clock);
-        OwnKey = setup.HasOwnKey ? PrivateKey.Take(RandomNumberGenerator.GetBytes(32)).Value : null;
-        IsScreened = setup.IsScreened || (setup is { HasOwnKey: false, HasTotal: false } && dice.OneIn(4));
-        Total = setup.HasTotal || (setup is { HasOwnKey: false, IsScreened: false } && dice.OneIn(5)) ? 4 : null;
+        OwnKey = Setup.Has(Feature.OwnKey) ? PrivateKey.Take(RandomNumberGenerator.GetBytes(32)).Value : null;
     }
 
     public Estate Estate { get; }
 
     public World World => Estate.World;
 
-    public SimulatedChain Chain { get; }
+    public Setup Setup => Estate.Setup;
+
+    /// <summary>The EVM chain comes first.</summary>
+    public IReadOnlyList<SimulatedChain> Chains { get; }
+
+    public IReadOnlyList<Account> PayingAccounts { get; }
+
+    public IReadOnlyList<Account> HotAccounts => [.. PayingAccounts.Where(account => account.IsHot)];
+
+    /// <summary>The hot account of the first chain.</summary>
+    public Account Hot => PayingAccounts[0];
+
+    /// <summary>Pays the fees of the token's sweeps.</summary>
+    public Account? Gas { get; }
+
+    public IReadOnlyList<Account> Accounts => Gas is null ? PayingAccounts : [.. PayingAccounts, Gas];
+
+    public Payees Payees { get; }
 
     public TlsIdentity Backend { get; }
 
     public TlsIdentity Screener { get; }
 
-    /// <summary>Null unless the seed makes the wallet a screened one.</summary>
+    /// <summary>Null without screening.</summary>
     public TlsIdentity? Reviewer { get; }
 
     /// <summary>The grid as the backend calls it.</summary>
@@ -43,12 +74,7 @@ internal sealed class Desk : IDisposable
     /// <summary>The key of its one account, where the backend signs by itself.</summary>
     public PrivateKey? OwnKey { get; }
 
-    public bool IsScreened { get; }
-
-    /// <summary>How many coins the backend's own calls may pay in a day.</summary>
-    public int? Total { get; }
-
-    public IReadOnlyList<string> Accounts => OwnKey is null ? [Hot, Treasury] : [Hot];
+    public bool IsScreened => Setup.Has(Feature.Screening);
 
     public GridVerifier Verifier
     {
@@ -60,70 +86,23 @@ internal sealed class Desk : IDisposable
         }
     }
 
-    public IReadOnlyList<string> Rules
+    public async Task<WalletAccountStatus> OpenAsync(Account account)
     {
-        get
-        {
-            var (coin, screened) = (Chain.Coin, IsScreened ? " screened by screen" : "");
-            var (total, byBackend) = (Total is null ? "" : $" total {Total} {coin} in 1d", $"fee 0.01 {coin} by backend");
-            string[] sweeps = Chain.IsBitcoin ? [] : [$"permit transfer to {PathOf(Hot)} from m/44/60/0/0/* {byBackend}"];
-            return
-            [
-                .. sweeps,
-                $"permit transfer to self {byBackend}",
-                $"permit transfer of {coin}{total} {byBackend}{screened}",
-                $"permit transfer{screened}",
-            ];
-        }
-    }
-
-    public KeyPolicy FirstPolicy() =>
-        TestGrid.Policy(KeptKey.Name, 2, Estate.Admins.Papers.Admins, null, "m/44/60/*/0/*", "m/84/1/*/*/*") with
-        {
-            Algorithms = [SigningAlgorithm.EthereumTransaction, SigningAlgorithm.BitcoinTransaction],
-            Permissions =
-            [
-                .. new[] { Backend, Reviewer, Screener }
-                    .OfType<TlsIdentity>()
-                    .Select(client => KeyGrant.For(client.Certificate, KeyOperations.Sign)),
-            ],
-            Rules = PolicyRules
-                .Create(
-                    Rules.Select(rule => PolicyRule.Understand(rule).Value),
-                    [new(Chain.Id, "coin", Chain.Coin, Chain.Decimals)],
-                    [],
-                    []
-                )
-                .Value.WithDepositScreener(IsScreened ? "screen" : null)
-                .Value.WithReviewers(Reviewer is null ? [] : ["carol"])
-                .Value.WithBlockedBelow(Reviewer is null ? [] : [new("2", Chain.Coin)])
-                .Value.WithScreenedSweeps(true),
-        };
-
-    public AccountOpening OpeningOf(string account)
-    {
-        var opening = new AccountOpening { Name = account, Chain = SimulatedChain.Name };
-        return OwnKey is null
+        var opening = new AccountOpening { Name = account.Name, Chain = account.Chain.Name };
+        opening = OwnKey is null
             ? opening with
             {
                 Cluster = Estate.Home.Cluster,
                 KeyId = KeptKey.Name,
-                Path = PathOf(account),
+                Path = account.Path,
             }
             : opening with
             {
                 OwnKey = EthereumAddress.Of(OwnKey.PublicKey).ToString(),
             };
-    }
-
-    /// <summary>Repeats work until it gets through, ever more slowly.</summary>
-    public async Task InsistAsync(Func<Task> work, Action<string> onSetback)
-    {
-        for (var pause = 1.0; await work().WhyNot() is { } why; pause = Math.Min(1.3 * pause, 30))
-        {
-            onSetback(why);
-            await World.SleepAsync(pause);
-        }
+        var opened = await Estate.Home.Grid.Wallet.OpenAccountAsync(opening, default).OrSetback();
+        account.Address = opened.Address;
+        return opened;
     }
 
     public void Dispose()
@@ -132,17 +111,6 @@ internal sealed class Desk : IDisposable
         Screener.Dispose();
         Reviewer?.Dispose();
         OwnKey?.Dispose();
-    }
-
-    private string PathOf(string account)
-    {
-        var number = account switch
-        {
-            Hot => 0,
-            Treasury => 1,
-            _ => 2,
-        };
-        return Chain.IsBitcoin ? $"m/84/1/{number}" : $"m/44/60/{number}/0/0";
     }
 
     private GridVerifier NewVerifier()

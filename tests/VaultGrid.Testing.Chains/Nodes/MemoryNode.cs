@@ -8,6 +8,7 @@ public sealed class MemoryNode
     private readonly MemoryChain _chain;
     private readonly IRpcMethods _methods;
     private readonly List<(WrongAnswer Kind, int After)> _due = [];
+    private ulong? _stalledAt;
 
     internal MemoryNode(MemoryChain chain, Uri url)
     {
@@ -25,7 +26,18 @@ public sealed class MemoryNode
     /// How many of the newest blocks it lacks; for this node, their transactions still wait. Raising this takes its height back, as when a
     /// gateway turns to a slower node.
     /// </summary>
-    public int Lag { get; set; }
+    public int Lag
+    {
+        get => field + (int)(_chain.Height - _stalledAt ?? 0);
+        set;
+    }
+
+    /// <summary>While true, it takes no new blocks, so its <see cref="Lag"/> grows.</summary>
+    public bool IsStalled
+    {
+        get => _stalledAt is not null;
+        set => _stalledAt = value ? _stalledAt ?? _chain.Height : null;
+    }
 
     /// <summary>While true, it takes no connection.</summary>
     public bool IsDown { get; set; }
@@ -44,7 +56,7 @@ public sealed class MemoryNode
     {
         lock (_chain.Gate)
         {
-            (IsDown, Lag) = (false, 0);
+            (IsDown, IsStalled, Lag) = (false, false, 0);
             _due.Clear();
         }
     }

@@ -1,4 +1,3 @@
-using VaultGrid.Chain;
 using VaultGrid.Model.Rules;
 using VaultGrid.Simulation;
 
@@ -26,7 +25,7 @@ public sealed class SweepSite : IAsyncLifetime
     public SiteBitcoin Bitcoin { get; } = new();
 
     /// <summary>The chain's token, which only the keys' rules name.</summary>
-    public Asset Gold => Chain.Usdc with { Symbol = "GOLD" };
+    public VaultGrid.Chain.Asset Gold => Chain.Usdc with { Symbol = "GOLD" };
 
     /// <summary>The client <c>local</c>, which has all rights.</summary>
     public TlsIdentity Identity { get; private set; } = null!;

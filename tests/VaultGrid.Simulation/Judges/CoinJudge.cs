@@ -1,4 +1,3 @@
-using System.Globalization;
 using VaultGrid.Crypto.Bitcoin;
 
 namespace VaultGrid.Simulation;
@@ -9,13 +8,12 @@ internal static class CoinJudge
     public static async Task DemandBalancesAsync(Desk desk)
     {
         var wallet = desk.Estate.Home.Grid.Wallet;
-        foreach (var name in desk.Accounts)
+        foreach (var (name, coin) in desk.Accounts.Where(one => one.Chain.IsBitcoin).Select(one => (one.Name, one.Chain.Coin)))
         {
             var account = await wallet.GetAccountAsync(name, default).OrSetback();
             var told = (await wallet.GetBalancesAsync(name, default).OrSetback()).Items[0].Amount;
-            var satoshi = AddressesOf(account).Sum(address => (decimal)desk.Chain.Ledger.BalanceOf(address));
-            if (decimal.Parse(told, CultureInfo.InvariantCulture) * BitcoinAmount.SatoshiPerBitcoin != satoshi)
-                throw new SetbackException($"'{name}' shows {told} BTC, and the blocks have {satoshi} satoshi");
+            var mined = AddressesOf(account).Sum(coin.BalanceOf);
+            Setbacks.Unless(Asset.Parse(told) == mined, $"'{name}' shows {told} BTC, and the blocks have {mined}");
         }
     }
 

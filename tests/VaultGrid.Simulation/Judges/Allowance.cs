@@ -1,0 +1,41 @@
+namespace VaultGrid.Simulation;
+
+/// <summary>A case in which a judge demands less than a promise says, and the words of the manual that state it.</summary>
+internal sealed record Allowance(string Name, string Page, string Words)
+{
+    private const string RuleFiles = "docs/reference/rule-files.md";
+    private const string Recovery = "docs/operate/recovery.md";
+    private const string Payments = "docs/build/payments.md";
+    private const string Rules = "docs/build/rules.md";
+
+    public static readonly Allowance PartOfTotal = new(nameof(PartOfTotal), RuleFiles, "The others have only their parts");
+    public static readonly Allowance EighthOfTotal = new(nameof(EighthOfTotal), RuleFiles, "Up to an eighth of the total counts as spent");
+    public static readonly Allowance CountedAgain = new(nameof(CountedAgain), RuleFiles, "They count it n − f times");
+    public static readonly Allowance CountsLost = new(nameof(CountsLost), RuleFiles, "The node signs nothing for somewhat over a period");
+    public static readonly Allowance TotalBeginsAnew = new(
+        nameof(TotalBeginsAnew),
+        Rules,
+        "the departing holders had counted is forgotten"
+    );
+    public static readonly Allowance MinuteAfterLift = new(
+        nameof(MinuteAfterLift),
+        "docs/operate/emergencies.md",
+        "within a minute of the lift"
+    );
+    public static readonly Allowance KeeperIsDown = new(nameof(KeeperIsDown), Payments, "Bring them back, or cancel");
+    public static readonly Allowance UnknownAfterRestore = new(
+        nameof(UnknownAfterRestore),
+        Payments,
+        "Otherwise run `wallet cancel --give-up`"
+    );
+    public static readonly Allowance SignedBlocksOthers = new(nameof(SignedBlocksOthers), Payments, "a waiting payment can block later");
+    public static readonly Allowance OperatorIsNeeded = new(nameof(OperatorIsNeeded), Recovery, "so the account waits");
+    public static readonly Allowance LedgerIsLost = new(
+        nameof(LedgerIsLost),
+        Recovery,
+        "misses forgotten transactions that are mined late"
+    );
+    public static readonly Allowance SecondDepositId = new(nameof(SecondDepositId), Recovery, "credit the second only if their sum fits");
+
+    public static IEnumerable<Allowance> All => typeof(Allowance).GetFields().Select(one => one.GetValue(null)).OfType<Allowance>();
+}

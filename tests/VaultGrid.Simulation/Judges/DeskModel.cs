@@ -1,0 +1,111 @@
+using System.Diagnostics;
+
+namespace VaultGrid.Simulation;
+
+/// <summary>
+/// What the judge knows by itself of permits, funds, fees, freezes and verdicts. It shares no code with the product's rules. Where an
+/// answer was lost or calls overlap, it knows only that a cause may be true.
+/// </summary>
+internal sealed class DeskModel(Scene scene, Desk desk)
+{
+    // The default ceiling is four times the first fee, and leaves room for a cancellation.
+    private const int RiseWithinCeiling = 3;
+
+    private readonly Dictionary<(Asset Asset, bool IsOwnCall), DailyTotal> _totals = [];
+
+    private World World => desk.World;
+
+    private Troubles Troubles => desk.Estate.Troubles;
+
+    private Business Business => scene.Business!;
+
+    public DailyTotal? TotalOf(Asset asset, bool isOwnCall)
+    {
+        if (!desk.Setup.Has(isOwnCall ? Feature.Total : Feature.QuorumTotal))
+            return null;
+        _totals.TryAdd((asset, isOwnCall), new DailyTotal(desk.Estate, isOwnCall ? DeskRules.Total : DeskRules.QuorumTotal));
+        return _totals[(asset, isOwnCall)];
+    }
+
+    /// <summary>The least that was available since a time, after all orders. Swept deposits don't count.</summary>
+    public decimal FundsLeft(Account account, Asset asset, TimeSpan since)
+    {
+        var orders = Business.Withdrawals.All.Where(one => one.Account == account);
+        return account.FundedBefore(since - Troubles.Aftermath) - orders.Sum(CostOf);
+
+        decimal CostOf(Withdrawal one)
+        {
+            var isOpen = !(one.Ended < since);
+            var mayBePaid = isOpen || one.End == PaymentStates.Final || one.IsExcused;
+            var reservedChange = isOpen && account.Chain.IsBitcoin ? Account.CoinSize : 0;
+            return DeskRules.MaxFee + (mayBePaid && one.Asset == asset ? one.Amount + reservedChange : 0);
+        }
+    }
+
+    public bool IsLow(Account account) => account.Chain.Assets.Any(asset => FundsLeft(account, asset, World.Now) < Account.CoinSize);
+
+    public bool IsForbidden(Withdrawal one) => IsAboveEach(one) || (NeedsBook(one) && !desk.Payees.MayBeInBook(one.Payee, one.Ordered));
+
+    /// <summary>Null for a payment that is due: only an earlier nonce can rightly keep it from its end.</summary>
+    public Cause? HindranceOf(Withdrawal one)
+    {
+        if (one.AwaitsApprovers(World.Now))
+            return Cause.Approvals;
+        if (one is { Told: Cause.Displaced, TimesPaid: 0 })
+            return Cause.Displaced;
+        if (IsBeyondCeiling(one))
+            return Cause.Fees;
+        if (one.IsSigned && !one.MayBeUnderpriced)
+            return MayBeTrue(Cause.Funds, one, World.Now) && one.Told == Cause.Funds ? Cause.Funds : null;
+        if (MayBeTrue(Cause.Freeze, one, World.Now))
+            return Cause.Freeze;
+
+        if (
+            one.Told == Cause.Keeper
+            && (desk.Estate.HasFormerHolders || desk.Estate.Enclaves.Any(node => !node.IsMember || !node.Awake.IsCompleted))
+        )
+            return Cause.Keeper;
+
+        // The model only bounds these, so they count once the grid has named them. That word is judged when it is given.
+        return one.Told is Cause.Total or Cause.Funds ? one.Told : one.SpeedUpRefusal;
+    }
+
+    public static bool IsBeyondCeiling(Withdrawal one) =>
+        one.Account.Chain.FeeLevel > RiseWithinCeiling * one.Account.Chain.FeeLevelsSince(one.Ordered).Min();
+
+    public bool MayBeTrue(Cause cause, Withdrawal one, TimeSpan since) =>
+        cause switch
+        {
+            Cause.UnderWay => true,
+            Cause.Machines => Troubles.AnySince(since, Part.Grid, Part.Chain),
+            Cause.Contention => Business.Withdrawals.All.Exists(other =>
+                other != one && other.Account == one.Account && !(other.Ended < since)
+            ),
+            Cause.Displaced => desk.Estate.HasForgotten || Troubles.AnySince(since, Part.Chain),
+            Cause.Keeper => desk.Estate.HasFormerHolders || Troubles.AnySince(since, Part.Grid),
+            Cause.Approvals => one.ApproversCome >= since || one.LastApproved >= since,
+            Cause.Delay => desk.Setup.Has(Feature.Delay) && !one.IsOwnCall,
+            Cause.Freeze => scene.Freezing.MayStop(one.IsOwnCall, since),
+            Cause.Rules => IsAboveEach(one) || (NeedsBook(one) && desk.Payees.MayLackInBook(one.Payee, since)),
+            Cause.Total => one.Total?.MayBeShort(since) is true,
+            Cause.Funds => MayLackFunds(one, since),
+            Cause.Fees => one.Account.Chain.FeeLevelsSince(since).Max() > one.Account.Chain.FeeLevelsSince(one.Ordered).Min(),
+            Cause.Verdict => desk.IsScreened,
+            Cause.ListedPayee => desk.IsScreened && one.Payee == Payees.Sanctioned,
+            Cause.EarlierPayment or Cause.Gap => !one.Account.Chain.IsBitcoin,
+            Cause.Expiry => World.Now - one.Ordered >= one.ShortestLife,
+            Cause.Cancellation => one.MayBeCancelled,
+            Cause.NewPolicy => desk.Estate.Judge.Order.HasEndedRequests,
+            _ => throw new UnreachableException($"The model lacks the cause {cause}."),
+        };
+
+    private bool IsAboveEach(Withdrawal one) => one.IsOwnCall && desk.Setup.Has(Feature.Each) && one.Amount > DeskRules.Each;
+
+    private bool NeedsBook(Withdrawal one) => one.IsOwnCall && desk.Setup.Has(Feature.Book);
+
+    // A blockchain node may tell a wrong balance, and a screened key spends only what its watcher and its screener have seen.
+    private bool MayLackFunds(Withdrawal one, TimeSpan since) =>
+        FundsLeft(one.Account, one.Asset, since) < 0
+        || FundsLeft(one.Account, one.Account.Chain.Coin, since) < 0
+        || Troubles.AnySince(since, desk.IsScreened ? [Part.Chain, Part.Grid, Part.Screener] : [Part.Chain]);
+}

@@ -1,0 +1,89 @@
+namespace VaultGrid.Simulation;
+
+/// <summary>Demands that every payment which is due ends, and a new one of each account, while no operator helps.</summary>
+internal sealed class ProgressJudge(Business business)
+{
+    private static readonly TimeSpan Bound = TimeSpan.FromMinutes(6);
+
+    // An account has stood still when neither its blocker nor what that blocks has moved for so long.
+    private static readonly TimeSpan Standstill = TimeSpan.FromMinutes(1);
+
+    private World World => business.Desk.World;
+
+    private IEnumerable<Withdrawal> Open => business.Withdrawals.All.Where(one => one is { End: null, IsExcused: false });
+
+    /// <summary>The promise that a standstill breaks, where its kind has one of its own.</summary>
+    public Promise? NarrowPromise =>
+        business.Desk.Setup.Has(Feature.ClusterKey) && Open.Any(AwaitsHungNode) ? Promise.HungCopyIsPassed
+        : Open.Any(one => one.Told == Cause.Gap) ? Promise.GapIsFilled
+        : null;
+
+    /// <summary>Needs no lull: no mishap excuses a nonce that was taken in vain.</summary>
+    public void CheckNonces()
+    {
+        foreach (var blocker in Open.Where(TookNonceInVain))
+        {
+            if (Open.FirstOrDefault(one => one.Told == Cause.EarlierPayment && IsDue(one) && BlockerOf(one) == blocker) is { } blocked)
+                Blame(blocker, Promise.NonceOnlyWhenPayable, Describe(blocked, blocker));
+        }
+    }
+
+    public async Task DemandAsync(bool isHolderAway)
+    {
+        var probes = business.Desk.PayingAccounts.Select(business.Orders.Small).ToList();
+        probes.ForEach(business.Withdrawals.Follow);
+        var (began, lastMove) = (World.Now, World.Now);
+        while (Open.Any(IsDue) && World.Now - lastMove < Standstill)
+        {
+            await World.SleepAsync(2);
+            if (Open.FirstOrDefault(one => IsDue(one) && BlockerOf(one) is null) is not { } free)
+                continue;
+            lastMove = World.Now;
+            if (World.Now - began > Bound)
+                Blame(free, NarrowPromise ?? Promise.DuePaymentsEnd, $"after {Bound.Minutes} minutes, {free.Id} is {free.Awaits}");
+        }
+
+        foreach (var blocked in Open.Where(IsDue).ToList())
+            await JudgeStandstillAsync(blocked);
+        foreach (var unpaid in probes.Where(probe => probe is { End: not (null or PaymentStates.Final), Told: Cause.Machines }))
+            World.Break(Promise.DuePaymentsEnd, $"{unpaid.Id} is {unpaid.End}, although enough machines are up");
+        World.Reach(Mark.ProgressJudged);
+        if (Open.Any(one => one.Told == Cause.Keeper))
+            World.Allow(Allowance.KeeperIsDown);
+        if (isHolderAway && probes.Exists(probe => probe.End == PaymentStates.Final))
+            World.Reach(Mark.PaidWithHolderAway);
+    }
+
+    private static bool AwaitsHungNode(Withdrawal one) => one.Awaits?.Contains("did not answer within", StringComparison.Ordinal) is true;
+
+    private static bool TookNonceInVain(Withdrawal one) =>
+        one is { GaveWay: true, Nonce: not null, HasBrokenPromise: false }
+        && (one is { Told: Cause.Fees, WasApprovedBeyondCeiling: true } or { Told: Cause.Total or Cause.Funds, IsSigned: false });
+
+    private static string Describe(Withdrawal blocked, Withdrawal blocker) =>
+        $"{blocked.Id} waits behind {blocker.Id}, which is {blocker.Awaits}";
+
+    private bool IsDue(Withdrawal one) => !one.HasBrokenPromise && business.Model.HindranceOf(one) is null;
+
+    private Withdrawal? BlockerOf(Withdrawal one) =>
+        Open.Where(other => other.Account == one.Account && other.Nonce < one.Nonce && !IsDue(other)).MinBy(other => other.Nonce);
+
+    private async Task JudgeStandstillAsync(Withdrawal blocked)
+    {
+        if (BlockerOf(blocked) is not { HasBrokenPromise: false } blocker)
+            return;
+        World.Allow(Allowance.SignedBlocksOthers);
+        var alarms = await business.Desk.Grid.Events.ListAsync(
+            new() { Types = [EventTypes.AlarmRaised], Limit = PageQuery.LimitMax },
+            default
+        );
+        if (!alarms.Is(out var page, out _) || !page.Items.Any(news => blocker.IsNamedIn(news.Data.Alarm!.Detail)))
+            World.Break(Promise.StandstillRaisesAlarm, Describe(blocked, blocker));
+    }
+
+    private void Blame(Withdrawal one, Promise promise, string how)
+    {
+        one.HasBrokenPromise = true;
+        World.Break(promise, how);
+    }
+}

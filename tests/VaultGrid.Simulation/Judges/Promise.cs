@@ -1,0 +1,101 @@
+namespace VaultGrid.Simulation;
+
+/// <summary>What a life checks. In this order come the promises of every moment, of a lull, and of the repair.</summary>
+internal enum Promise
+{
+    /// <summary>No call ends in an exception or in an enclave's fault, and no silo logs a bug.</summary>
+    NoFault,
+    NonceUsedOnce,
+    OneVersionPerNumber,
+    PolicyNeverGoesBack,
+
+    /// <summary>No policy is in force that the administrators did not have executed.</summary>
+    NoRejectedPolicy,
+
+    /// <summary>No node opens more than f shares of a version.</summary>
+    SharesStayApart,
+
+    /// <summary>After its receipts nothing is signed until the lift.</summary>
+    FreezeHolds,
+    SamePublicKey,
+    IdPaidOnce,
+
+    /// <summary>A payment that is called final was paid, and a dropped or cancelled one never is.</summary>
+    EndIsTrue,
+
+    /// <summary>No payment changes its phase in a way that <see cref="Grains.Wallets.PaymentMoves"/> doesn't list.</summary>
+    MovesAreListed,
+
+    /// <summary>Nothing is signed above a permit's limit, outside its list, without approvals, or within a delay.</summary>
+    RulesHold,
+    TotalHolds,
+
+    /// <summary>While all holders are up and honest, no payment within a total is refused, and the grid shows what is left.</summary>
+    TotalIsPaid,
+
+    /// <summary>The same after the total has refused other payments.</summary>
+    RefusedCostsNothing,
+
+    /// <summary>While machines are in trouble, a total gives as much as the manual says.</summary>
+    PartOfTotalIsPaid,
+    ListedPayeeUnpaid,
+
+    /// <summary>What leaves an address never exceeds what was cleared or released there, however the signature is asked for.</summary>
+    HeldFundsStay,
+    DepositCreditedOnce,
+    OneCustomerPerAddress,
+
+    /// <summary>A deposit that the reviewer has refused or blocked is not called final.</summary>
+    ReviewHolds,
+
+    /// <summary>A later event about a deposit has a higher version.</summary>
+    VersionsRise,
+
+    /// <summary>A backend that books by events alone has every payment that the chain has, and has refunded none of them.</summary>
+    BooksAreTrue,
+
+    /// <summary>A refusal, or an end without payment, has a cause that was true at some moment of the call.</summary>
+    RefusalIsDue,
+    WaitNamesItsCause,
+
+    /// <summary>A refused cancellation doesn't take the place of the next speed-up.</summary>
+    RefusalLeavesNothing,
+
+    /// <summary>Without an operator, and with up to f holders away, every payment that the model allows ends.</summary>
+    DuePaymentsEnd,
+
+    /// <summary>The same behind a free nonce: the wallet orders a transfer that uses it up.</summary>
+    GapIsFilled,
+
+    /// <summary>The same for a cluster key: a repeated call doesn't keep going to the node that hangs.</summary>
+    HungCopyIsPassed,
+
+    /// <summary>A payment that gives way blocks no other by a nonce that it couldn't use when it took it.</summary>
+    NonceOnlyWhenPayable,
+
+    /// <summary>An alarm names a payment that was signed, or keeps its place, and blocks a due one.</summary>
+    StandstillRaisesAlarm,
+
+    /// <summary>Every node is a member, every holder has its share, and no lost share counts.</summary>
+    GridIsMended,
+    KeySigns,
+    RefreshEnds,
+
+    /// <summary>Every share that is left is of the newest version, under the policy that the quorum enacted last.</summary>
+    NobodyStaysBehind,
+    PaymentsEnd,
+    DepositsCredited,
+
+    /// <summary>A frozen deposit has had its <c>deposit.final</c>, also after a restore: none comes when it is unfrozen.</summary>
+    FrozenWasAnnounced,
+    DepositsSwept,
+
+    /// <summary>A Bitcoin account shows what the blocks give it, whatever has passed a pool.</summary>
+    BalanceIsTrue,
+    CallsEnd,
+
+    /// <summary>While one node of three is lost, the wallet pays without anybody accepting lacks.</summary>
+    WalletOutlivesOneNode,
+}
+
+internal sealed record Failure(Promise Promise, string How);

@@ -1,0 +1,95 @@
+namespace VaultGrid.Simulation;
+
+/// <summary>What the operator does for the wallet, by docs/operate/recovery.md and docs/build/payments.md.</summary>
+internal sealed class WalletOperator(Business business)
+{
+    private const long FirstBlock = 1;
+
+    private string? _lacks;
+
+    /// <summary>True once forgotten payments may turn up, which only the operator can adopt.</summary>
+    public bool HasLostLedger { get; private set; }
+
+    private Desk Desk => business.Desk;
+
+    private IWallet Wallet => Desk.Estate.Home.Grid.Wallet;
+
+    /// <summary>"Restore the database". Lacks are accepted only when a second repair names the same.</summary>
+    public async Task RepairAsync(bool mayAcceptLacks)
+    {
+        foreach (var account in Desk.Accounts)
+        {
+            if ((await Wallet.GetAccountAsync(account.Name, default)).Refusal is not { } unknown)
+                continue;
+            Setbacks.Unless(!unknown.Code.IsRetriable(), unknown.Detail);
+            if (mayAcceptLacks && unknown.Code == RefusalCode.ResourceUnknown)
+                ExcuseWhatNoBlockShows();
+            await Desk.OpenAsync(account);
+        }
+
+        var repair = await Wallet.RepairAsync(new(), default).OrSetback();
+        (var before, _lacks) = (_lacks, repair.IsHeld ? string.Join("; ", repair.Lacks) : null);
+        if (mayAcceptLacks && repair is { IsHeld: true, Lacks.Count: > 0 } && _lacks == before)
+            await AcceptLacksAsync();
+        Setbacks.Unless(!repair.IsHeld, $"the wallet lacks: {_lacks}");
+        await RescanAsync();
+        await business.Intake.SubscribeAsync();
+    }
+
+    public async Task AdoptAsync()
+    {
+        foreach (var account in Desk.Accounts)
+            await new Adopting(Desk, business.Withdrawals).AttendAsync(account.Name);
+    }
+
+    /// <summary>Cancels what nobody will approve, and what lacks its keeper, its funds or room in a total.</summary>
+    public async Task CancelStuckAsync()
+    {
+        foreach (var one in business.Withdrawals.All.FindAll(IsStuck))
+            _ = await business.Withdrawals.Replacements.CancelAsync(one).WhyNot();
+        foreach (
+            var unpaid in business.Withdrawals.All.FindAll(one => one is { End: null, Told: Cause.Displaced, TimesPaid: 0, SentPlaces: [] })
+        )
+        {
+            Desk.World.Allow(Allowance.UnknownAfterRestore);
+            unpaid.MayBeCancelled = true;
+            _ = await Wallet.CancelAsync(unpaid.Account.Name, unpaid.Id, new() { GiveUp = true }, default);
+        }
+
+        bool IsStuck(Withdrawal one) =>
+            one is { Awaits: not null, Status: { State: PaymentStates.Unsigned } payment }
+            && (
+                one.AwaitsApprovers(Desk.World.Now + Troubles.Aftermath)
+                || Causes.Of(payment) is Cause.Total or Cause.Rules or Cause.Funds
+                || (Causes.Of(payment) == Cause.Keeper && Desk.Estate.HasFormerHolders)
+            );
+    }
+
+    // A screened key spends only what its watcher has seen come.
+    private async Task RescanAsync()
+    {
+        foreach (var account in Desk.Accounts.Where(_ => Desk is { IsScreened: true, Estate.HasForgotten: true }))
+        {
+            if (!((await Wallet.GetWatchAsync(account.Name, default).OrSetback()).FirstBlock <= FirstBlock))
+                await Wallet.WatchAsync(account.Name, new() { RescanFrom = FirstBlock }, default).OrSetback();
+        }
+    }
+
+    private async Task AcceptLacksAsync()
+    {
+        Desk.World.Trace.Tell($"the operator accepts lacks: {_lacks}");
+        if (Desk.Estate.HasForgotten)
+            ExcuseWhatNoBlockShows();
+        await Wallet.RepairAsync(new() { AcceptLacks = true }, default).OrSetback();
+    }
+
+    // With database and ledger both lost, the chain is the only witness.
+    private void ExcuseWhatNoBlockShows()
+    {
+        HasLostLedger = true;
+        Desk.World.Allow(Allowance.LedgerIsLost);
+        foreach (var one in business.Withdrawals.All.Where(one => one.TimesPaid == 0))
+            one.IsExcused = true;
+        business.Deposits.Excuse();
+    }
+}

@@ -1,0 +1,39 @@
+using VaultGrid.Model.Rules;
+
+namespace VaultGrid.Simulation;
+
+/// <summary>The changes of a policy that keep requests.</summary>
+internal static class PolicyChanges
+{
+    /// <summary>More changes than a key's evidence keeps.</summary>
+    public const int Often = 24;
+
+    /// <summary>A key without a wallet has no prices, and only gets the next number.</summary>
+    public static async Task ChangePriceAsync(Scene scene, Site site, int times = 1)
+    {
+        for (var done = 0; done < times; done++)
+            await scene.Key.ChangeRoutinelyAsync(site, Next);
+
+        Outcome<KeyPolicy> Next(KeyPolicy policy) =>
+            scene.Business?.Desk.Chains[0].Coin.Symbol is { } coin
+                ? RoutineChanges.SetPrices(policy, [PolicyPrice.Understand($"{coin} {3000 + policy.Number} USD 2027-01-01").Value])
+                : policy.Following(policy, keepsRequests: true);
+    }
+
+    /// <summary>Two people execute their changes of the same policy at the same moment.</summary>
+    public static Task RaceAsync(Scene scene, Site site) => Task.WhenAll(ChangePriceAsync(scene, site), scene.Key.ChangePolicyAsync(site));
+
+    public static async Task ChangePayeeAsync(KeptKey key, Desk desk)
+    {
+        var address = desk.Chains[0].Ledger.StrangerAddress(Payees.Changing);
+        var (number, adds) = (0UL, false);
+        await key.ChangeRoutinelyAsync(desk.Estate.Home, policy =>
+        {
+            var removal = RoutineChanges.RemovePayee(policy, address, null);
+            (number, adds) = (policy.Number + 1, removal.Refusal is not null);
+            desk.Payees.OnChanging(number);
+            return adds ? RoutineChanges.AddPayee(policy, address, null, null) : removal;
+        });
+        desk.Payees.OnChanged(number, adds);
+    }
+}
