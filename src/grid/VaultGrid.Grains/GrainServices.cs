@@ -113,7 +113,7 @@ public static class GrainServices
         services.AddSingleton<GateBooks>();
         services.AddSingleton<ScreenedWatches>();
         services.AddSingleton<LedgerHolders>();
-        services.AddSingleton<LedgerKeepers>();
+        services.AddSingleton<LedgerFactory>();
         services.AddSingleton<ForgottenAccounts>();
         services.AddSingleton<JournalIndex>();
         services.AddSingleton<CaseLookup>();

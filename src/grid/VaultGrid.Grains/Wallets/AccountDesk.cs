@@ -13,7 +13,7 @@ namespace VaultGrid.Grains.Wallets;
 internal sealed partial class AccountDesk
 {
     private readonly Hash256? _key;
-    private readonly IAccountNotes _notes;
+    private readonly ILedger _notes;
     private readonly ChainLink _chain;
     private readonly AccountLedger _ledger;
     private readonly IChainAccount _onChain;
@@ -41,7 +41,7 @@ internal sealed partial class AccountDesk
         TotalsPreview totals,
         AuthoritiesView authorities,
         IDepositStore deposits,
-        LedgerKeepers keepers,
+        LedgerFactory keepers,
         IStrangerStore strangers,
         IWalletStore accounts,
         TimeProvider time
@@ -53,7 +53,7 @@ internal sealed partial class AccountDesk
         _onChain = chain.Open(ledger, _held);
         _time = time;
         _key = ledger.Account.Key;
-        _notes = ledger.Account.Parent is null ? keepers.For(ledger, chain, TakeBackAsync) : new ParentsNotes(grains, ledger);
+        _notes = ledger.Account.Parent is null ? keepers.For(ledger, chain, TakeBackAsync) : new ParentLedger(grains, ledger);
         _writer = new PaymentWriter(grains, members, totals, authorities, chain, _onChain, ledger, _held, _time);
         _screening = new PaymentScreening(screenings, _onChain, ledger, _writer, _time);
         _strangerBook = new StrangerBook(strangers, accounts, deposits, ledger);

@@ -267,8 +267,7 @@ internal sealed partial class AccountLedger(IWalletStore store, WalletAccount ac
         if (stored is null)
             return false;
         Account = stored;
-        foreach (var note in change.Notes)
-            Draft.Unsaved.Remove(note.Place);
+        Replica.MarkSaved(change.Notes.Select(note => note.Place));
         foreach (var payment in changed)
         {
             TrackSignature(payment);
@@ -301,7 +300,7 @@ internal sealed partial class AccountLedger(IWalletStore store, WalletAccount ac
         var stored = (await store.FindAccountAsync(Account.Name, CancellationToken.None)).StillStored();
         var payments = await store.ListUnderWayAsync(Account.Name, CancellationToken.None);
         Account = stored;
-        Draft = new LedgerDraft(stored.Ledger ?? new());
+        Replica = new LedgerReplica(stored.Ledger ?? new());
         Unnoted.Clear();
         _lookups.Clear();
         Surprises++;

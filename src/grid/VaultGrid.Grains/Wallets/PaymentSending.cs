@@ -7,7 +7,7 @@ namespace VaultGrid.Grains.Wallets;
 /// stored and what a firm note has, and the same bytes as often as it takes. New transactions never wait for those that are sent again.
 /// </summary>
 internal sealed partial class PaymentSending(
-    IAccountNotes notes,
+    ILedger notes,
     IChainAccount onChain,
     AccountLedger ledger,
     TimeSpan pollInterval,
@@ -117,7 +117,7 @@ internal sealed partial class PaymentSending(
         var written = new List<WalletNote>();
         foreach (var payment in payments)
             written.Add(await ledger.Notes.OfAsync([payment, .. ledger.WithPayouts(payment).Where(Payouts.IsCarried)], hashOf(payment)));
-        var refusal = await notes.NoteAsync(written);
+        var refusal = await notes.AppendAsync(written);
         if (refusal is null)
             ledger.Unnoted.ExceptWith(payments.Select(hashOf));
         return refusal;

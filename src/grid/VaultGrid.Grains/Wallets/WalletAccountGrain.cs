@@ -15,7 +15,7 @@ internal sealed partial class WalletAccountGrain(
     IDepositStore deposits,
     IStrangerStore strangers,
     WalletChains chains,
-    LedgerKeepers keepers,
+    LedgerFactory keepers,
     WalletRequests requests,
     ScreeningDesk screenings,
     MemberList members,
@@ -89,13 +89,13 @@ internal sealed partial class WalletAccountGrain(
         TryAsync(async desk => await desk.ConfirmAsync() ?? await desk.TellAsync(), cancellationToken);
 
     public Task<Answer<Nothing>> NoteAsync(ImmutableArray<WalletNote> notes, CancellationToken cancellationToken) =>
-        TryAsync(desk => desk.Keeper!.NoteAsync(notes), cancellationToken);
+        TryAsync(desk => desk.Keeper!.AppendAsync(notes), cancellationToken);
 
     public Task<Answer<RecoveredAccountReport>> TakeBackAsync(ImmutableArray<WalletNote> notes, CancellationToken cancellationToken) =>
         AtDeskAsync(desk => desk.TakeBackAsync(notes, cancellationToken), cancellationToken);
 
     public Task<Answer<Nothing>> TendLedgerAsync(bool acceptsLacks, CancellationToken cancellationToken) =>
-        TryAsync(desk => desk.Keeper!.TendAsync(acceptsLacks), cancellationToken);
+        TryAsync(desk => desk.Keeper!.MaintainAsync(acceptsLacks), cancellationToken);
 
     public async Task AcknowledgeRefillAsync(CancellationToken cancellationToken)
     {

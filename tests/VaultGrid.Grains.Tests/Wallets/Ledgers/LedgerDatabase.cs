@@ -5,7 +5,7 @@ using VaultGrid.Silo.Hosting;
 namespace VaultGrid.Grains.Tests.Wallets;
 
 /// <summary>A database with its silo. It can go back to any of its commits, and to being empty.</summary>
-internal sealed class LedgerDatabase : ILedgerHome
+internal sealed class LedgerDatabase : ILogHost
 {
     public static readonly GridStateSerializer Serializer = new(GrainAssemblies.All);
 
@@ -18,7 +18,7 @@ internal sealed class LedgerDatabase : ILedgerHome
         Log = Load();
     }
 
-    public LedgerLog Log { get; private set; }
+    public ReplicatedLog Log { get; private set; }
 
     /// <summary>The nodes that its silo doesn't reach.</summary>
     public List<NodeId> CutOff { get; set; } = [];
@@ -47,8 +47,8 @@ internal sealed class LedgerDatabase : ILedgerHome
     public async Task<List<NotePlace>> TakeAsync(NotePlace firm)
     {
         var way = await Log.Tree.WayAsync(NotePlace.Start, firm);
-        Log.Draft.State = Log.Draft.State with { Taken = firm };
-        await SaveAsync(Log.Draft);
+        Log.Replica.State = Log.Replica.State with { Taken = firm };
+        await SaveAsync(Log.Replica);
         return await way.Pages.SelectMany(page => page).Select(note => note.Place).ToListAsync();
     }
 
@@ -67,14 +67,14 @@ internal sealed class LedgerDatabase : ILedgerHome
                 .Take(limit),
         ]);
 
-    public Task<bool> SaveAsync(LedgerDraft draft)
+    public Task<bool> SaveAsync(LedgerReplica draft)
     {
-        if (draft != Log.Draft)
+        if (draft != Log.Replica)
             return Task.FromResult(false);
         _commits.Add((draft.State, _commits[^1].Notes.SetItems(draft.Unsaved)));
         draft.Unsaved.Clear();
         return Task.FromResult(true);
     }
 
-    private LedgerLog Load() => new(this, new LedgerDraft(_commits[^1].State), Serializer, _world.Clock);
+    private ReplicatedLog Load() => new(this, new LedgerReplica(_commits[^1].State), Serializer, _world.Clock);
 }

@@ -47,14 +47,14 @@ public sealed class LedgerQuorumTests
         {
             var (world, database) = Found(holders);
             world.Run(() => database.Log.VisitAsync(successors));
-            var wanted = LedgerRules.RosterOf(successors, database.Log.Draft.State.Files, []);
+            var wanted = Quorum.RosterOf(successors, database.Log.Replica.State.Files, []);
             database.CutOff = away;
-            var tip = database.Log.Draft.State.Tip;
+            var tip = database.Log.Replica.State.Tip;
             var hasOld = world.Holders.Except(away).Count() >= majority;
             var hasBoth = hasOld && successors.Except(away).Count() >= majority;
 
             Assert.Equal(hasBoth, Succeeds(world, () => database.Log.HandOverAsync(wanted)));
-            Assert.Equal(hasOld, database.Log.Draft.State.Tip != tip);
+            Assert.Equal(hasOld, database.Log.Replica.State.Tip != tip);
         }
     }
 
@@ -66,7 +66,7 @@ public sealed class LedgerQuorumTests
         Assert.True(Succeeds(world, later.Log.LeadAsync));
         var lengths = Lengths();
 
-        world.Run(async () => Assert.Equal(LedgerWords.Overtaken, (await former.Log.AppendAsync([Note])).Refusal));
+        world.Run(async () => Assert.Equal(LedgerRefusals.Stale, (await former.Log.AppendAsync([Note])).Refusal));
         Assert.Equal(lengths, Lengths());
 
         List<int> Lengths() => [.. world.Files.Values.Take(majority).Select(file => file.Count)];

@@ -31,19 +31,19 @@ public sealed class LedgerRulesTests
             var isFirm = having >= majority || (2 * having == size && 2 * lost == size);
             var answers = holders.Select((holder, index) => AnswerOf(holder, FileOf(index + 1))).OfType<HolderFile>();
 
-            Assert.True(isFirm == LedgerRules.IsFirm(Note, [roster], [.. answers, outsider]), string.Join(", ", holders));
+            Assert.True(isFirm == Quorum.IsFirm(Note, [roster], [.. answers, outsider]), string.Join(", ", holders));
         }
     }
 
     [Theory, InlineData(new[] { 1, 2, 3, 4 }, false), InlineData(new[] { 3, 4, 5, 6 }, false), InlineData(new[] { 2, 3, 4, 5 }, true)]
     public void In_a_hand_over_a_note_needs_a_majority_of_each_roster(int[] having, bool isFirm) =>
-        Assert.Equal(isFirm, LedgerRules.IsFirm(Note, [RosterOf(1, 2, 3), RosterOf(3, 4, 5, 6)], [.. having.Select(FileOf)]));
+        Assert.Equal(isFirm, Quorum.IsFirm(Note, [RosterOf(1, 2, 3), RosterOf(3, 4, 5, 6)], [.. having.Select(FileOf)]));
 
     [Fact]
     public void Nothing_is_firm_without_a_roster_or_by_empty_seats()
     {
-        Assert.False(LedgerRules.IsFirm(Note, [], [FileOf(1)]));
-        Assert.False(LedgerRules.IsFirm(Note, [new([new(Node(1), Label: 0)])], [FileOf(1) with { Label = 0 }]));
+        Assert.False(Quorum.IsFirm(Note, [], [FileOf(1)]));
+        Assert.False(Quorum.IsFirm(Note, [new([new(Node(1), Label: 0)])], [FileOf(1) with { Label = 0 }]));
     }
 
     [Fact]
@@ -52,10 +52,10 @@ public sealed class LedgerRulesTests
         var (old, announced, wanted) = (RosterOf(1, 2, 3), RosterOf(1, 2, 4), RosterOf(1, 2, 3, 4));
         var relabelled = new Roster(old.Seats.SetItem(0, new(Node(1), Label + 1)));
 
-        Assert.Equal([old, wanted], LedgerRules.NextRosters([old], wanted)?.ToList());
-        Assert.Equal([old, relabelled], LedgerRules.NextRosters([old], relabelled)?.ToList());
-        Assert.Equal([announced], LedgerRules.NextRosters([old, announced], wanted)?.ToList());
-        Assert.Null(LedgerRules.NextRosters([old], RosterOf(1, 2, 3)));
+        Assert.Equal([old, wanted], Quorum.NextRosters([old], wanted)?.ToList());
+        Assert.Equal([old, relabelled], Quorum.NextRosters([old], relabelled)?.ToList());
+        Assert.Equal([announced], Quorum.NextRosters([old, announced], wanted)?.ToList());
+        Assert.Null(Quorum.NextRosters([old], RosterOf(1, 2, 3)));
     }
 
     [Fact]
@@ -63,7 +63,7 @@ public sealed class LedgerRulesTests
     {
         var announced = new Roster([new(Node(2), Label: 20)]);
 
-        var next = LedgerRules.RosterOf(
+        var next = Quorum.RosterOf(
             [Node(1), Node(2), Node(3), Node(4)],
             [FileOf(1) with { Label = 10 }],
             [RosterOf(1, 2, 3), announced]
@@ -77,19 +77,19 @@ public sealed class LedgerRulesTests
     {
         ImmutableArray<NodeId> holders = [.. Enumerable.Range(1, size).Select(Node)];
 
-        Assert.Equal(isBelieved, LedgerRules.IsBelieved(Node(1), holders));
-        Assert.False(LedgerRules.IsBelieved(Node(size + 1), holders));
+        Assert.Equal(isBelieved, Quorum.IsBelieved(Node(1), holders));
+        Assert.False(Quorum.IsBelieved(Node(size + 1), holders));
     }
 
     [Fact]
     public void A_term_rises_with_the_known_one_and_with_the_clock_and_rivals_draw_different_ones()
     {
         var now = DateTimeOffset.UnixEpoch.AddYears(50);
-        var term = LedgerRules.TermAfter(known: 0, now, drawn: long.MaxValue);
+        var term = Quorum.TermAfter(known: 0, now, drawn: long.MaxValue);
 
-        Assert.True(LedgerRules.TermAfter(term, now.AddDays(-1), drawn: 0) > term);
-        Assert.True(LedgerRules.TermAfter(known: 0, now.AddSeconds(1), drawn: 0) > term);
-        Assert.NotEqual(term, LedgerRules.TermAfter(known: 0, now, drawn: 0));
+        Assert.True(Quorum.TermAfter(term, now.AddDays(-1), drawn: 0) > term);
+        Assert.True(Quorum.TermAfter(known: 0, now.AddSeconds(1), drawn: 0) > term);
+        Assert.NotEqual(term, Quorum.TermAfter(known: 0, now, drawn: 0));
     }
 
     [Theory, InlineData(6, 1, true), InlineData(5, 10, true), InlineData(5, 9, false), InlineData(4, 99, false)]

@@ -37,7 +37,7 @@ public sealed class LyingHolderTests
             _world.Run(() => database.Log.VisitAsync(_world.Holders));
         }
 
-        Assert.Equal((_firm, _firm.Term), (database.Log.Draft.State.Tip, database.Log.Draft.State.Term));
+        Assert.Equal((_firm, _firm.Term), (database.Log.Replica.State.Tip, database.Log.Replica.State.Term));
         _world.Run(async () =>
         {
             var way = await database.Log.Tree.WayAsync(NotePlace.Start, (await database.Log.LeadAsync()).Value);
@@ -45,7 +45,7 @@ public sealed class LyingHolderTests
             Assert.Equal(notes.Select(note => note.Bytes.ToArray()), taken.SkipLast(1).Select(note => note.Bytes.ToArray()));
             Assert.Null((await database.Log.AppendAsync([Note])).Refusal);
         });
-        Assert.Equal(_liar, Assert.Single(database.Log.Draft.State.Files, file => file.IsDoubted).Node);
+        Assert.Equal(_liar, Assert.Single(database.Log.Replica.State.Files, file => file.IsDoubted).Node);
     }
 
     [Fact]
@@ -58,7 +58,7 @@ public sealed class LyingHolderTests
             Assert.Contains("node 1/1 shows", (await _database.Log.ReadAsync()).Refusal?.Detail, StringComparison.Ordinal)
         );
         _world.Run(_database.Log.BelieveAsync);
-        Assert.Equal(_firm, _database.Log.Draft.State.Tip);
+        Assert.Equal(_firm, _database.Log.Replica.State.Tip);
     }
 
     [Fact]

@@ -37,12 +37,12 @@ public sealed class SecondSealKeyTests
         var database = Found(Holders[1..]);
         database.CutOff = [];
         _world.Run(() => database.Log.VisitAsync(Holders));
-        Assert.Empty(database.Log.Draft.State.Strays);
+        Assert.Empty(database.Log.Replica.State.Strays);
 
         _world.Run(database.Log.BelieveAsync);
         _world.Run(() => database.Log.VisitAsync(Holders));
 
-        Assert.Equal(firm, Assert.Single(database.Log.Draft.State.Strays));
+        Assert.Equal(firm, Assert.Single(database.Log.Replica.State.Strays));
     }
 
     [Fact]
@@ -73,7 +73,7 @@ public sealed class SecondSealKeyTests
         var written = Enumerable.Repeat(new SeededNote { Account = "hot" }, notes);
         _world.Run(database.Log.LeadAsync);
         _world.Run(async () => await database.TakeAsync((await database.Log.AppendAsync(written)).Value));
-        return database.Log.Draft.State.Taken;
+        return database.Log.Replica.State.Taken;
     }
 
     private void LoseAllButFirst()

@@ -26,7 +26,7 @@ internal sealed class AddressIssuer(
     {
         if (Check(references) is { } malformed)
             return malformed;
-        if (await grains.HoldOfAsync(account.Name, cancellationToken) is { } hold)
+        if (await grains.CatchUpAsync(account.Name, cancellationToken) is { } hold)
             return hold;
         if (!(await DeriverAsync(cancellationToken)).Is(out var derive, out var refusal))
             return refusal;
@@ -45,7 +45,7 @@ internal sealed class AddressIssuer(
 
         // A customer may pay to an address as soon as it is told, and must be credited also if the database forgets it.
         var fresh = issued.Values.Where(address => address.NeedsNote is true).ToList();
-        if (await grains.NoteAsync(account, fresh.Select(NoteOf)) is { } unnoted)
+        if (await grains.AppendToLedgerAsync(account, fresh.Select(NoteOf)) is { } unnoted)
             return unnoted;
         await store.ChangeAddressesAsync([.. fresh.Select(address => address with { NeedsNote = null })]);
         return new WalletPage<WatchedAddress>([.. references.Select(reference => issued[reference])]);

@@ -69,7 +69,7 @@ internal sealed partial class PaymentSigning
             current.GivesWay && ledger.WhyNoPlace() is null ? Placed(current, place()) : current
         );
         if (placed.GivesWay && !placed.HasEnded())
-            return LedgerWords.Overtaken;
+            return LedgerRefusals.Stale;
         if (!await ledger.Siblings.HaveNonceOfAsync(placed))
             return placed;
 

@@ -12,13 +12,13 @@ internal sealed partial class AccountDesk
             return refusal;
         var assets = _chain.Assets(terms?.Tokens ?? TokenBook.BuiltIn);
         var fates = new List<PaymentFate>();
-        foreach (var ofId in notes.GroupBy(note => note.Id).OrderBy(ofId => PaymentNotes.Decisive(ofId).Number))
+        foreach (var ofId in notes.GroupBy(note => note.Id).OrderBy(ofId => JournalPayments.Decisive(ofId).Number))
         {
             var stored = await _ledger.FindAsync(ofId.Key);
             if (ofId.All(note => stored.Knows(note)))
                 continue;
             await RecoverAsync(stored, [.. ofId], assets, cancellationToken);
-            fates.Add(PaymentNotes.Decisive(ofId).Fate);
+            fates.Add(JournalPayments.Decisive(ofId).Fate);
         }
 
         var sent = fates.Count(fate => fate == PaymentFate.Sent);
@@ -27,7 +27,7 @@ internal sealed partial class AccountDesk
 
     private async Task RecoverAsync(Payment? stored, List<PaymentNote> notes, ChainAssets assets, CancellationToken cancellationToken)
     {
-        var decisive = PaymentNotes.Decisive(notes);
+        var decisive = JournalPayments.Decisive(notes);
         if (stored is not null)
             await CloseOverruledAsync(stored, cancellationToken);
 

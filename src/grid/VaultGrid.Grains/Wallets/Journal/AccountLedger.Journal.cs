@@ -9,7 +9,7 @@ internal sealed partial class AccountLedger
     public Task RecoverAsync(IReadOnlyList<PaymentNote> notes, Func<WalletAccount, Payment> make) =>
         DecideAsync<bool>(async () =>
         {
-            var decisive = PaymentNotes.Decisive(notes);
+            var decisive = JournalPayments.Decisive(notes);
             var stored = await FindAsync(decisive.Id);
             if (notes.All(note => stored.Knows(note)))
                 return (false, []);

@@ -6,7 +6,7 @@ internal sealed partial class AccountDesk
     private const int AnswerTries = 8;
 
     /// <summary>Null for a deposit address, which has no ledger of its own.</summary>
-    public LedgerKeeper? Keeper => _notes as LedgerKeeper;
+    public LedgerCoordinator? Keeper => _notes as LedgerCoordinator;
 
     /// <summary>True once the account has another key than the desk was made for.</summary>
     public bool HasMoved => _ledger.Account.Key != _key;
@@ -18,7 +18,7 @@ internal sealed partial class AccountDesk
     public async Task<Refusal?> HoldAsync()
     {
         await _ledger.CheckAsync();
-        return await _notes.CatchUpAsync() ?? (HasMoved ? LedgerWords.Overtaken : null);
+        return await _notes.CatchUpAsync() ?? (HasMoved ? LedgerRefusals.Stale : null);
     }
 
     public async Task<LedgerReport> GlanceAsync(TimeSpan patience)
@@ -32,7 +32,7 @@ internal sealed partial class AccountDesk
     public async Task<Refusal?> ConfirmAsync()
     {
         await _ledger.CheckAsync();
-        return await _notes.ConfirmAsync();
+        return await _notes.ReadMajorityAsync();
     }
 
     /// <summary>Runs a command, and again if its answer turns out to rest on a database that had forgotten something.</summary>
@@ -48,7 +48,7 @@ internal sealed partial class AccountDesk
             var surprises = _ledger.Surprises;
             var outcome = await command();
             var shown = outcome.Is(out var answer, out var refusal) ? PaymentsOf(answer) : [];
-            if (refusal == LedgerWords.Overtaken)
+            if (refusal.IsStale())
                 continue;
             var untold = await TellAsync();
             var saysNo = refusal is null ? shown.Any(_ledger.Account.SaysUnpaid) : isNo(refusal.Code);
@@ -56,10 +56,10 @@ internal sealed partial class AccountDesk
                 return unread;
             if (_ledger.Surprises != surprises && (saysNo || shown.Any(payment => payment.IsDroppedOrder())))
                 continue;
-            return shown.Any(_ledger.Account.IsUntold) ? untold ?? LedgerWords.Overtaken : outcome;
+            return shown.Any(_ledger.Account.IsUntold) ? untold ?? LedgerRefusals.Stale : outcome;
         }
 
-        return LedgerWords.Overtaken;
+        return LedgerRefusals.Stale;
     }
 
     public async Task<Outcome<Payment>> GetAsync(string id) =>
@@ -82,7 +82,7 @@ internal sealed partial class AccountDesk
         var refill = await _ledger.TakeBackAsync([.. payouts.SelectMany(note => note.Payments)], _onChain);
         foreach (var batch in payouts.Select(note => note.Batch).OfType<PayoutBatch>().DistinctBy(batch => batch.RequestId))
             await _ledger.TakeBackAsync(batch);
-        foreach (var ends in notes.OfType<EndsNote>().SelectMany(note => note.Payments).Chunk(NoteTree.PageLength))
+        foreach (var ends in notes.OfType<EndsNote>().SelectMany(note => note.Payments).Chunk(EntryTree.PageLength))
             refill.Overruled.AddRange((await _ledger.TakeEndsAsync(ends, _onChain)).Overruled);
         await TakeReplacementsOfReopenedAsync(notes);
         foreach (var payment in refill.Overruled)
@@ -118,7 +118,7 @@ internal sealed partial class AccountDesk
             return new Refusal(RefusalCode.WalletConflict, why);
         }
 
-        return await Keeper!.TendAsync(acceptsLacks: false) is { } unnoted ? unnoted : _ledger.Account;
+        return await Keeper!.MaintainAsync(acceptsLacks: false) is { } unnoted ? unnoted : _ledger.Account;
     }
 
     private static ImmutableArray<Payment> PaymentsOf(object answer) =>
@@ -135,7 +135,7 @@ internal sealed partial class AccountDesk
         var notes = new List<WalletNote>();
         foreach (var payment in dropped)
             notes.Add(await _ledger.Notes.OfAsync([payment]));
-        var refusal = await _notes.NoteAsync(notes);
+        var refusal = await _notes.AppendAsync(notes);
         if (refusal is null)
             await _ledger.TellAsync(dropped);
         return refusal;

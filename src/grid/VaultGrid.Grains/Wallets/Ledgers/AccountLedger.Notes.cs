@@ -5,7 +5,7 @@ namespace VaultGrid.Grains.Wallets;
 /// <content>What is committed for the ledger's sake: its draft, drops whose events wait for it, and payments that come back.</content>
 internal sealed partial class AccountLedger
 {
-    public LedgerDraft Draft { get; private set; } = new(account.Ledger ?? new());
+    public LedgerReplica Replica { get; private set; } = new(account.Ledger ?? new());
 
     /// <summary>The hashes of first transactions that were signed since the row was loaded, and that no firm note has yet.</summary>
     public HashSet<string> Unnoted { get; } = [];
@@ -13,21 +13,21 @@ internal sealed partial class AccountLedger
     /// <summary>Counts how often the account was found to be otherwise than this activation thought.</summary>
     public long Surprises { get; private set; }
 
-    public PayoutNotes Notes => field ??= new(store);
+    public PayoutEntries Notes => field ??= new(store);
 
     /// <summary>True while a draft belongs to the row, as far as the last commit or reading has shown.</summary>
-    public bool Has(LedgerDraft draft) => _isCurrent && Draft == draft;
+    public bool Has(LedgerReplica draft) => _isCurrent && Replica == draft;
 
     /// <summary>
     /// Why no nonce or coin may be handed out now. Asked under the lock: the row may have been loaded anew since the command began, from
     /// a database that has forgotten who holds them.
     /// </summary>
-    public Refusal? WhyNoPlace() => Draft is { IsRead: true, State.IsBehind: false } ? null : LedgerWords.Overtaken;
+    public Refusal? WhyNoPlace() => Replica.IsCaughtUp ? null : LedgerRefusals.Stale;
 
     public bool IsUnderWay(Payment payment) => _underWay.ById.ContainsKey(payment.Id);
 
     /// <summary>Commits a draft by itself. False where it is no longer the row's.</summary>
-    public Task<bool> SaveAsync(LedgerDraft draft) => _lock.TakeAsync(async () => Has(draft) && await CommitAsync(new(Account, [])));
+    public Task<bool> SaveAsync(LedgerReplica draft) => _lock.TakeAsync(async () => Has(draft) && await CommitAsync(new(Account, [])));
 
     public async ValueTask<Payment?> FindInAnyCaseAsync(string id) =>
         _underWay.ById.GetValueOrDefault(id) ?? await store.FindPaymentInAnyCaseAsync(Account.Name, id, CancellationToken.None);
@@ -57,40 +57,40 @@ internal sealed partial class AccountLedger
     }
 
     /// <summary>Makes payments what firm notes say, in one commit.</summary>
-    public Task<PaymentRefill> TakeBackAsync(IReadOnlyList<Payment> notes, IChainAccount onChain) =>
+    public Task<PaymentReplay> TakeBackAsync(IReadOnlyList<Payment> notes, IChainAccount onChain) =>
         _lock.TakeAsync(async () =>
         {
             await LoadAsync();
             Unnoted.ExceptWith(notes.SelectMany(noted => noted.Versions, (_, version) => version.Hash).OfType<string>());
-            Draft.State = Draft.State.WithSignaturesNoted(notes.Select(one => _underWay.ById.GetValueOrDefault(one.Id)).OfType<Payment>());
-            var refill = new PaymentRefill(store, this, onChain);
-            await refill.TakeAsync(notes);
+            Replica.MarkSignaturesLogged(notes.Select(one => _underWay.ById.GetValueOrDefault(one.Id)).OfType<Payment>());
+            var refill = new PaymentReplay(store, this, onChain);
+            await refill.ApplyAsync(notes);
             return await CommitRefillAsync(refill);
         });
 
     /// <summary>The same for noted ends.</summary>
-    public Task<PaymentRefill> TakeEndsAsync(IReadOnlyList<Payment> ends, IChainAccount onChain) =>
+    public Task<PaymentReplay> TakeEndsAsync(IReadOnlyList<Payment> ends, IChainAccount onChain) =>
         _lock.TakeAsync(async () =>
         {
             await LoadAsync();
-            var refill = new PaymentRefill(store, this, onChain);
-            await refill.TakeEndsAsync(ends);
+            var refill = new PaymentReplay(store, this, onChain);
+            await refill.ApplySettlementsAsync(ends);
             return await CommitRefillAsync(refill);
         });
 
     /// <summary>The next ends to be noted. Under the lock, since the draft names them before their commit.</summary>
-    public Task<DueEnds> ReadEndsAsync() =>
+    public Task<DueSettlements> ReadEndsAsync() =>
         _lock.TakeAsync(async () =>
         {
-            var numbers = Draft.State.NextEnds().ToImmutableArray();
+            var numbers = Replica.State.NextSettlements().ToImmutableArray();
             var payments = new List<Payment>();
             foreach (var run in numbers)
                 payments.AddRange((await ListAsync((long)run.Last + 1, (int)(run.Last - run.First + 1))).Reverse());
             var notes = payments
                 .Select(payment => payment.WithoutBytes())
-                .Chunk(LedgerBacklog.EndsInNote)
+                .Chunk(LedgerBacklog.SettlementsPerEntry)
                 .Select(some => new EndsNote { Account = Account.Name, Payments = [.. some] });
-            return new DueEnds([.. notes], numbers, Draft.State.Corrections);
+            return new DueSettlements([.. notes], numbers, Replica.State.Corrections);
         });
 
     /// <summary>Stores a forgotten batch once all its payouts are back. With fewer, a repeated order would seem to be complete.</summary>
@@ -110,7 +110,7 @@ internal sealed partial class AccountLedger
         return account with { Untold = account.Untold.RemoveAll(drop => ids.Contains(drop.Id)).AddRange(dropped.Select(DropOf)) };
     }
 
-    private async Task<PaymentRefill> CommitRefillAsync(PaymentRefill refill)
+    private async Task<PaymentReplay> CommitRefillAsync(PaymentReplay refill)
     {
         if (refill.Changed.Count == 0)
             return refill;
@@ -129,14 +129,14 @@ internal sealed partial class AccountLedger
     {
         if (Account.Parent is not null)
             return change;
-        Draft.State = Draft.State.After(change, _underWay.ById);
+        Replica.TrackPayments(change.Payments, change.Noted, _underWay.ById);
         var hasMoved = change.Account.Key != Account.Key;
         if (hasMoved)
-            Draft.State = Draft.State with { IsMoving = true };
+            Replica.BeginKeyMove();
         return change with
         {
-            Account = change.Account with { Ledger = Draft.State },
-            Notes = [.. Draft.Unsaved.Values.Select(note => new StoredNote(Account.Name, note.Place, note.Bytes))],
+            Account = change.Account with { Ledger = Replica.State },
+            Notes = [.. Replica.Unsaved.Values.Select(note => new StoredNote(Account.Name, note.Place, note.Bytes))],
             Place = hasMoved ? change.Account.Place() : null,
         };
     }

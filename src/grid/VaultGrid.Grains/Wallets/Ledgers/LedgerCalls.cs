@@ -22,11 +22,11 @@ internal static class LedgerCalls
             : (await grains.Ledgers().FindAsync(name, cancellationToken)).ToOutcome();
 
     /// <summary>To be asked before anything is decided by what the database says of an account. Null where it may go on.</summary>
-    public static async Task<Refusal?> HoldOfAsync(this IGrainFactory grains, string account, CancellationToken cancellationToken) =>
+    public static async Task<Refusal?> CatchUpAsync(this IGrainFactory grains, string account, CancellationToken cancellationToken) =>
         (await grains.Account(account).CatchUpAsync(cancellationToken)).Refusal?.ToRefusal();
 
     /// <summary>Null where the notes are firm.</summary>
-    public static async Task<Refusal?> NoteAsync(this IGrainFactory grains, WalletAccount account, IEnumerable<WalletNote> notes) =>
+    public static async Task<Refusal?> AppendToLedgerAsync(this IGrainFactory grains, WalletAccount account, IEnumerable<WalletNote> notes) =>
         notes.ToImmutableArray() is [_, ..] some
             ? (await grains.Account(account.Parent ?? account.Name).NoteAsync(some, CancellationToken.None)).Refusal?.ToRefusal()
             : null;

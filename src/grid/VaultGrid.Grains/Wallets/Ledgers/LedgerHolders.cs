@@ -25,13 +25,13 @@ internal sealed class LedgerHolders(IGrainFactory grains, MemberList members, Ot
             return await MembersAsync(clusters.Where(attached.Contains));
 
         // Without a cluster here, it stays with the one that it has, or takes the first.
-        var seated = LedgerRules.NodesOf(account.Ledger?.Rosters ?? []).Select(node => node.Cluster);
+        var seated = Quorum.NodesOf(account.Ledger?.Rosters ?? []).Select(node => node.Cluster);
         return await MembersAsync(seated.Where(attached.Contains).Concat(attached).Take(1));
     }
 
     /// <summary>The same, or else those that hold it now.</summary>
     public async Task<ImmutableArray<NodeId>> OrSeatedAsync(WalletAccount account) =>
-        (await OfAsync(account)).Is(out var holders, out _) ? holders : InOrder(LedgerRules.NodesOf(account.Ledger?.Rosters ?? []));
+        (await OfAsync(account)).Is(out var holders, out _) ? holders : InOrder(Quorum.NodesOf(account.Ledger?.Rosters ?? []));
 
     private static ImmutableArray<NodeId> InOrder(IEnumerable<NodeId> nodes) =>
         [.. nodes.OrderBy(node => node.Cluster.Number).ThenBy(node => node.Index)];

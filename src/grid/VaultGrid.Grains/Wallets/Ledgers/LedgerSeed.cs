@@ -37,7 +37,7 @@ internal sealed class LedgerSeed(IWalletStore store, IDepositStore deposits)
     {
         foreach (var address in lines.OfType<AddressNote>())
             yield return address;
-        var writer = new PayoutNotes(store);
+        var writer = new PayoutEntries(store);
         foreach (var (account, id) in lines.OfType<PaymentNote>().Select(line => (line.Account, line.Id)).Distinct())
         {
             await foreach (var note in NotesAsync((await store.FindPaymentAsync(account, id, Never)).StillStored(), writer))
@@ -45,7 +45,7 @@ internal sealed class LedgerSeed(IWalletStore store, IDepositStore deposits)
         }
     }
 
-    private static async IAsyncEnumerable<WalletNote> NotesAsync(Payment payment, PayoutNotes writer)
+    private static async IAsyncEnumerable<WalletNote> NotesAsync(Payment payment, PayoutEntries writer)
     {
         if (payment.HasEnded())
             yield return await writer.OfAsync([payment]);
@@ -55,7 +55,7 @@ internal sealed class LedgerSeed(IWalletStore store, IDepositStore deposits)
 
     private async IAsyncEnumerable<WalletNote> PaymentsAsync(WalletAccount account)
     {
-        var writer = new PayoutNotes(store);
+        var writer = new PayoutEntries(store);
         for (var after = 0L; after < account.Payments; after += Page)
         {
             var newestFirst = await store.ListPaymentsAsync(account.Name, after + Page + 1, Page, Never);

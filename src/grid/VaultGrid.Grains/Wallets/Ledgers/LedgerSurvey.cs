@@ -49,18 +49,18 @@ internal sealed class LedgerSurvey(
                 accounts.Add(reopened);
         }
 
-        var standings = new List<LedgerStanding>();
+        var standings = new List<LedgerHealth>();
         foreach (var alike in accounts.DistinctBy(account => account.Name).GroupBy(CustodyOf))
         {
             var wanted = await holders.OrSeatedAsync(alike.First());
-            standings.AddRange(alike.Select(account => new LedgerStanding(account, wanted, listing)));
+            standings.AddRange(alike.Select(account => new LedgerHealth(account, wanted, listing)));
         }
 
         return new SurveyFindings([.. standings.OrderBy(one => one.Account.Name, StringComparer.Ordinal)], [.. lacks]);
     }
 
     private static string CustodyOf(WalletAccount account) =>
-        $"{account.Key} {string.Join(',', account.Clusters)} {string.Join(',', LedgerRules.NodesOf(account.Ledger?.Rosters ?? []))}";
+        $"{account.Key} {string.Join(',', account.Clusters)} {string.Join(',', Quorum.NodesOf(account.Ledger?.Rosters ?? []))}";
 }
 
-internal sealed record SurveyFindings(ImmutableArray<LedgerStanding> Standings, ImmutableArray<string> Lacks);
+internal sealed record SurveyFindings(ImmutableArray<LedgerHealth> Standings, ImmutableArray<string> Lacks);

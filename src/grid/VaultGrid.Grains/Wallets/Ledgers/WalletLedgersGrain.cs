@@ -134,7 +134,7 @@ internal sealed partial class WalletLedgersGrain(
     }
 
     // Nothing shows whether the audit logs have news for it, so it looks once after each start.
-    private bool IsUnread(LedgerStanding standing) =>
+    private bool IsUnread(LedgerHealth standing) =>
         standing.UsesJournal && !(_troubles.TryGetValue(standing.Account.Name, out var trouble) && trouble is null);
 
     private LedgersReport ReportOf(SurveyFindings found) =>
@@ -176,7 +176,7 @@ internal sealed partial class WalletLedgersGrain(
         }
     }
 
-    private async Task<bool> TendAsync(Func<LedgerStanding, bool> isDue, bool acceptsLacks)
+    private async Task<bool> TendAsync(Func<LedgerHealth, bool> isDue, bool acceptsLacks)
     {
         var due = (await Surveying.AskAsync()).Standings.Where(isDue).ToList();
         if (due.Exists(one => one.HasLinesDue))

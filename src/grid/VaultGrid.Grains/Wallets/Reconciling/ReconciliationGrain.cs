@@ -92,7 +92,7 @@ internal sealed partial class ReconciliationGrain(
     private async Task<bool> StepAsync(Reconciler reconciler, Reconciliation current, CancellationToken cancellationToken)
     {
         // A restored database lacks deposit addresses until they are taken back, and their coins would seem to be missing.
-        Outcome<Reconciliation> step = await GrainFactory.HoldOfAsync(current.Account, cancellationToken) is { } hold
+        Outcome<Reconciliation> step = await GrainFactory.CatchUpAsync(current.Account, cancellationToken) is { } hold
             ? current with
             {
                 Detail = hold.Detail,

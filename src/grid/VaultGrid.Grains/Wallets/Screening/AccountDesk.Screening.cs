@@ -52,7 +52,7 @@ internal sealed partial class AccountDesk
         var outcome = await PlaceClearedAsync(payment, fillsGaps: false, cancellationToken);
 
         // No poll would try again.
-        if (outcome.Refusal == LedgerWords.Overtaken && await HoldAsync() is null)
+        if (outcome.Refusal.IsStale() && await HoldAsync() is null)
             outcome = await PlaceClearedAsync(await _ledger.GetAsync(payment.Id), fillsGaps: false, cancellationToken);
         return outcome.Is(out var placed, out _) ? placed : await _ledger.GetAsync(payment.Id);
     }
@@ -92,7 +92,7 @@ internal sealed partial class AccountDesk
             current.IsInquiry() && _ledger.WhyNoPlace() is null ? _screening.Begin(place(current)) : current
         );
         if (payment.IsInquiry())
-            return LedgerWords.Overtaken;
+            return LedgerRefusals.Stale;
         return (await YieldToSiblingsAsync(payment, cancellationToken)).Is(out payment!, out refusal)
             ? await ScreenAsync(payment, cancellationToken)
             : refusal;

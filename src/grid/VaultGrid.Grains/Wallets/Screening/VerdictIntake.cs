@@ -109,7 +109,7 @@ internal sealed class VerdictIntake(
         var nodes = found.Clusters.SelectMany(cluster => grid.Of(cluster)).ToList();
         if (nodes.Count == 0 && grid.Nodes is [var first, ..])
             nodes.AddRange(grid.Of(first.Cluster));
-        return await new NoteWriter(grains, time).WriteAsync(
+        return await new JournalWriter(grains, time).WriteAsync(
             nodes,
             new WalletNotesCall([new(action, Cut($"{verdict.By} {about} {verdict.Reason}"), found.Screening.Id)])
         );

@@ -4,7 +4,7 @@ using VaultGrid.Grains.Enclaves;
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>What the nodes of the grid know of an account's past, and the <see cref="ChainRule"/> that follows from it.</summary>
-internal sealed class AccountPast(IGrainFactory grains, AccountLedger ledger, IAccountNotes notes)
+internal sealed class AccountPast(IGrainFactory grains, AccountLedger ledger, ILedger notes)
 {
     /// <summary>An account under a changed rule. Its new revision has the ledger note that.</summary>
     public static WalletAccount Ruled(WalletAccount account, Func<ChainRule, ChainRule> change)
@@ -14,7 +14,7 @@ internal sealed class AccountPast(IGrainFactory grains, AccountLedger ledger, IA
     }
 
     /// <summary>Nothing is a stranger until the account has all that a majority of its holders have noted.</summary>
-    public Task<Refusal?> RecallAsync() => notes.ConfirmAsync();
+    public Task<Refusal?> RecallAsync() => notes.ReadMajorityAsync();
 
     public Task ChangeRuleAsync(Func<ChainRule, ChainRule> change) => ledger.ChangeAccountAsync(account => Ruled(account, change));
 
@@ -37,7 +37,7 @@ internal sealed class AccountPast(IGrainFactory grains, AccountLedger ledger, IA
 
         // A key's birth is dated in whole seconds.
         var older = beginnings.Count(began => began?.ToUnixTimeSeconds() <= key.Created.ToUnixTimeSeconds());
-        if (!LedgerRules.IsMost(older, beginnings.Length))
+        if (!Quorum.IsMajority(older, beginnings.Length))
             await ChangeRuleAsync(rule => rule with { IsDoubted = true });
         return null;
     }

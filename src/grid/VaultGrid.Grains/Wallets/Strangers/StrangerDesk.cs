@@ -7,7 +7,7 @@ internal sealed class StrangerDesk(
     ChainLink chain,
     IChainAccount onChain,
     AccountLedger ledger,
-    IAccountNotes notes,
+    ILedger notes,
     StrangerBook book,
     IStrangerFinder finder,
     StrangerGate gate,
@@ -45,7 +45,7 @@ internal sealed class StrangerDesk(
 
     public async Task<Outcome<WalletAccount>> AdoptAsync(Adopt command, string caller, CancellationToken cancellationToken)
     {
-        if (await notes.ConfirmAsync() is { } unconfirmed)
+        if (await notes.ReadMajorityAsync() is { } unconfirmed)
             return unconfirmed;
         if (await _lock.TakeAsync(() => ExplainAsync(command, caller, cancellationToken)) is { } refusal)
             return refusal;
@@ -66,7 +66,7 @@ internal sealed class StrangerDesk(
             )
         );
         await gate.ReviewAlarmAsync();
-        return await notes.ConfirmAsync() is { } unnoted ? unnoted : ledger.Account;
+        return await notes.ReadMajorityAsync() is { } unnoted ? unnoted : ledger.Account;
     }
 
     private static AssetUnit UnitOf(Stranger stranger, ChainAssets assets) =>
@@ -182,7 +182,7 @@ internal sealed class StrangerDesk(
         // A crash may keep only the first of these notes, and each beginning still holds the right orders back.
         var word = new StrangerNote { Account = ledger.Account.Name, Payouts = [adopted] };
         WalletNote[] found = all.Count > 1 && _notedWhole != hash ? [word with { Payouts = [.. all.Where(one => !one.IsExplained)] }] : [];
-        if (await notes.NoteAsync([.. found, await ledger.Notes.OfAsync([stored!], hash), word]) is { } unnoted)
+        if (await notes.AppendAsync([.. found, await ledger.Notes.OfAsync([stored!], hash), word]) is { } unnoted)
             return unnoted;
         _notedWhole = hash;
         return null;
@@ -245,6 +245,6 @@ internal sealed class StrangerDesk(
             Dismissed = dismissed,
         };
         await book.TakeAsync(note);
-        return await notes.NoteAsync([note]);
+        return await notes.AppendAsync([note]);
     }
 }

@@ -194,6 +194,6 @@ internal sealed class EvmStrangers(
         var surprises = ledger.Surprises;
         await book.PutAsync(strangers);
         await ledger.ChangeAccountAsync(stored => ledger.Surprises == surprises ? stored.Examining(nonces) : stored);
-        return ledger.Surprises == surprises ? null : LedgerWords.Overtaken;
+        return ledger.Surprises == surprises ? null : LedgerRefusals.Stale;
     }
 }

@@ -35,7 +35,7 @@ internal sealed class GateBooks(IGrainFactory grains, IDepositStore deposits, IW
         // An account may be waiting for this request. It answers all the same, after its keeper's patience at the latest.
         foreach (var name in names)
         {
-            if (await grains.HoldOfAsync(name, cancellationToken) is { } behind)
+            if (await grains.CatchUpAsync(name, cancellationToken) is { } behind)
                 return Spending.NotYet($"the ledger may know of a freeze: {behind.Detail}");
         }
 

@@ -1,0 +1,23 @@
+using VaultGrid.Enclave.Contracts;
+using VaultGrid.Grains.Enclaves;
+
+namespace VaultGrid.Grains.Wallets;
+
+/// <summary>An account's row and this site's enclaves.</summary>
+internal sealed class LogHost(IGrainFactory grains, IWalletStore store, LedgerHolders holders, AccountLedger row) : ILogHost
+{
+    private readonly string _name = row.Account.LedgerName();
+
+    public WalletAccount Origin => row.Account.Origin();
+
+    public async Task<ImmutableArray<NodeId>> NodesAsync() => (await grains.AttachedAsync()).Nodes;
+
+    public Task<ImmutableArray<NodeId>> HoldersAsync() => holders.OrSeatedAsync(row.Account);
+
+    public Task<Outcome<LedgerPage>> AppendAsync(NodeId node, LedgerPosition at, IReadOnlyList<ReadOnlyMemory<byte>> records) =>
+        grains.Enclave(node).AskAsync(new AppendLedgerCall(_name, at, records), CancellationToken.None);
+
+    public Task<IReadOnlyList<LedgerRecord>> ListAsync(NotePlace from, int limit) => store.ListRecordsAsync(row.Account.Name, from, limit);
+
+    public Task<bool> SaveAsync(LedgerReplica draft) => row.SaveAsync(draft);
+}

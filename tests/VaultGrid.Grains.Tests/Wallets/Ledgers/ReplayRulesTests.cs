@@ -1,0 +1,160 @@
+using VaultGrid.Grains.Wallets;
+
+namespace VaultGrid.Grains.Tests.Wallets;
+
+/// <summary>What another database's firm note makes of a payment.</summary>
+public sealed class ReplayRulesTests
+{
+    private static readonly AssetUnit Ether = new("ETH", 18, null);
+
+    [Fact]
+    public void A_signature_with_another_nonce_is_discarded_and_one_with_the_same_is_kept_as_a_version()
+    {
+        var noted = Signed("0xa", nonce: 1).AsSent("0xa");
+
+        Assert.Same(noted, ReplayRules.After(Signed("0xb", nonce: 2), noted));
+        Assert.False(noted.Says(Signed("0xb", nonce: 2)));
+        Assert.Equal(["0xb", "0xa"], ReplayRules.After(Signed("0xb", nonce: 1), noted)!.Versions.Select(version => version.Hash));
+        Assert.Null(ReplayRules.After(Signed("0xa", nonce: 1), noted));
+    }
+
+    [Fact]
+    public void A_firm_drop_ends_a_signed_order_and_a_firm_transaction_overrules_a_drop()
+    {
+        var signed = Signed("0xa", nonce: 1);
+        var dropped = Signed(null, nonce: 1).RecoveredAsDropped(PaymentFate.Dropped, "it has expired");
+
+        Assert.Equal(PaymentState.Dropped, ReplayRules.After(signed, dropped)?.State);
+        Assert.Equal(PaymentState.Sent, ReplayRules.After(dropped, signed.AsSent("0xa"))?.State);
+        Assert.True(dropped.Contests(signed.AsSent("0xa")));
+        Assert.True(signed.Contests(dropped));
+    }
+
+    [Fact]
+    public void A_freed_order_that_is_met_again_leaves_the_next_order_of_its_id_alone()
+    {
+        var freed = Signed(null, nonce: 1).RecoveredAsDropped(PaymentFate.Freed, "it was cancelled");
+
+        Assert.Same(freed, ReplayRules.After(Signed(null, nonce: 1), freed));
+        Assert.Null(ReplayRules.After(Signed("0xa", nonce: 1) with { Number = 2, Ordered = freed.Ordered.AddHours(-1) }, freed));
+    }
+
+    [Fact]
+    public void The_row_knows_a_signature_as_unnoted_until_a_note_has_it_unless_a_caller_brought_it()
+    {
+        var brought = Signed("0xa", nonce: 1);
+        var signed = brought with { Versions = [brought.Versions[0] with { RequestId = default(RequestId) }] };
+
+        Assert.True(After(signed).LacksSignatureOf(signed));
+        Assert.False(After(signed).WithSignaturesNoted([signed]).LacksSignatureOf(signed));
+        Assert.False(After(brought).LacksSignatureOf(brought));
+
+        static LedgerState After(Payment next) =>
+            new LedgerState { IsSeeded = true }.After(
+                new(null!, [next]),
+                new Dictionary<string, Payment> { [next.Id] = Signed(null, nonce: 1) }
+            );
+    }
+
+    [Fact]
+    public void A_row_says_a_drop_only_with_the_same_order_and_fate_and_the_graver_fate_stands()
+    {
+        PaymentFate[] fates = [PaymentFate.Freed, PaymentFate.Dropped, PaymentFate.Abandoned];
+        foreach (var (stored, noted) in fates.SelectMany(_ => fates, (stored, noted) => (stored, noted)))
+        {
+            Assert.Equal(stored == noted, Dropped(stored).Says(Dropped(noted)));
+            Assert.Equal(stored < noted, ReplayRules.After(Dropped(stored), Dropped(noted)) is not null);
+            Assert.False((Dropped(stored) with { Number = 2 }).Says(Dropped(noted)));
+            Assert.False(Signed(null, nonce: 1).Says(Dropped(noted)));
+        }
+    }
+
+    [Fact]
+    public void A_transaction_contests_only_a_row_that_is_signed_in_another_place_or_has_ended_for_good()
+    {
+        var noted = Signed("0xa", nonce: 1).AsSent("0xa");
+        var rival = Signed("0xb", nonce: 1);
+        Payment[] agreeing = [rival, Signed(null, nonce: 2), Dropped(PaymentFate.Freed), noted with { State = PaymentState.Final }];
+        Payment[] contesting =
+        [
+            rival with
+            {
+                Nonce = 2,
+            },
+            rival with
+            {
+                Order = Hash256.Sha256([1]),
+            },
+            rival with
+            {
+                State = PaymentState.Final,
+            },
+            noted with
+            {
+                State = PaymentState.Dropped,
+            },
+        ];
+
+        Assert.All(agreeing, stored => Assert.False(stored.Contests(noted)));
+        Assert.All(contesting, stored => Assert.True(stored.Contests(noted)));
+        Assert.False((rival with { Nonce = null }).Contests(noted with { Nonce = null }));
+        Assert.True((rival with { Nonce = null, Ordered = rival.Ordered.AddHours(1) }).Contests(noted with { Nonce = null }));
+    }
+
+    [Fact]
+    public void A_note_overrules_no_block_no_abandonment_and_no_later_order()
+    {
+        var sent = Signed("0xa", nonce: 1).AsSent("0xa");
+        var later = Signed(null, nonce: 1) with { Number = 2, Ordered = sent.Ordered.AddHours(1) };
+
+        Assert.Null(ReplayRules.After(sent with { Receipt = SamplePayments.Receipt }, Dropped(PaymentFate.Dropped)));
+        Assert.Null(ReplayRules.After(sent with { State = PaymentState.Dropped, IsAbandoned = true }, sent));
+        Assert.Null(ReplayRules.After(later, Dropped(PaymentFate.Freed)));
+        Assert.NotNull(ReplayRules.After(later, Dropped(PaymentFate.Dropped)));
+        Assert.NotNull(ReplayRules.After(sent with { State = PaymentState.Dropped }, sent));
+    }
+
+    [Fact]
+    public void A_noted_end_is_taken_once_by_a_row_that_has_its_transaction()
+    {
+        var sent = Signed("0xa", nonce: 1).AsSent("0xa");
+        var final = sent with { State = PaymentState.Final, Receipt = SamplePayments.Receipt };
+
+        Assert.Equal(PaymentState.Final, ReplayRules.AfterEnd(sent, final)?.State);
+        Assert.Null(ReplayRules.AfterEnd(final, final));
+        Assert.Null(ReplayRules.AfterEnd(Signed("0xb", nonce: 1), final));
+        Assert.Null(ReplayRules.AfterEnd(sent with { State = PaymentState.Dropped }, final));
+    }
+
+    private static Payment Dropped(PaymentFate fate) => Signed(null, nonce: 1).RecoveredAsDropped(fate, "it has expired");
+
+    private static Payment Signed(string? hash, ulong nonce) =>
+        new()
+        {
+            Account = "hot",
+            Id = "WD-1",
+            Number = 1,
+            Order = default(Hash256),
+            Chain = "eip155:1",
+            To = "0x1",
+            Amount = 1,
+            Asset = Ether,
+            Coin = Ether,
+            Purpose = "a test",
+            Caller = VaultSite.Caller,
+            Ordered = DateTimeOffset.UnixEpoch,
+            Nonce = nonce,
+            State = hash is null ? PaymentState.AwaitsSignature : PaymentState.AwaitsNode,
+            Versions =
+            [
+                new()
+                {
+                    Transaction = default,
+                    MaxFee = 1,
+                    FeeCeiling = 1,
+                    Expires = default,
+                    Hash = hash,
+                },
+            ],
+        };
+}
