@@ -235,10 +235,10 @@ public sealed class PaymentFaultTests(WalletSite site) : WalletTests(site)
         }
     }
 
-    private async Task<(AccountDesk Desk, AccountLedger Ledger)> TwinAsync(TestAccount account)
+    private async Task<(AccountDesk Desk, AccountState Ledger)> TwinAsync(TestAccount account)
     {
         var (silo, store) = (Site.Site, Site.Site.Service<IWalletStore>());
-        var ledger = new AccountLedger(
+        var ledger = new AccountState(
             store,
             (await store.FindAccountAsync(account.Name, Cancellation))!,
             TestClock.Current,

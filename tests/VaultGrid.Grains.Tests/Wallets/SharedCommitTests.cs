@@ -95,11 +95,11 @@ public sealed class SharedCommitTests
             }
         );
 
-    private static Task<Outcome<Payment>> AddAsync(AccountLedger ledger, string id) =>
+    private static Task<Outcome<Payment>> AddAsync(AccountState ledger, string id) =>
         ledger.AddAsync(id, () => Ordered with { Id = id, Number = ledger.Account.Payments + 1, Nonce = (ulong)ledger.Open.Count });
 
     // Two activations of one account. No write begins in its caller's turn.
-    private static async Task OnTurnsAsync(Func<FailingTables, AccountLedger, AccountLedger, Task> test)
+    private static async Task OnTurnsAsync(Func<FailingTables, AccountState, AccountState, Task> test)
     {
         var cancellation = TestContext.Current.CancellationToken;
         var directory = Directory.CreateTempSubdirectory("vgw-");
@@ -112,7 +112,7 @@ public sealed class SharedCommitTests
             var turns = new ConcurrentExclusiveSchedulerPair().ExclusiveScheduler;
             await Task.Factory.StartNew(() => test(tables, Activate(), Activate()), cancellation, default, turns).Unwrap();
 
-            AccountLedger Activate() => new(store, Account, TimeProvider.System, NullLogger.Instance);
+            AccountState Activate() => new(store, Account, TimeProvider.System, NullLogger.Instance);
         }
 
         directory.Delete(recursive: true);

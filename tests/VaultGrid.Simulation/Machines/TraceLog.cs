@@ -25,7 +25,7 @@ internal sealed class TraceLog(World world, ProcessClock silo, string category =
         // Those of Orleans speak of real time.
         if (category.StartsWith("VaultGrid.", StringComparison.Ordinal))
             world.Trace.Call($"log: {formatter(state, exception)} {exception?.GetType().Name}");
-        if (eventId.Id == AccountLedger.UnlistedMoveEventId)
+        if (eventId.Id == AccountState.UnlistedMoveEventId)
             world.Break(Promise.MovesAreListed, formatter(state, exception));
         if (exception is not (null or OperationCanceledException) && !exception.MayPass() && !exception.IsOfDatabase())
             world.Break(Promise.NoFault, $"{category} logs {exception}");

@@ -37,6 +37,6 @@ internal sealed class ReconciliationBridgeGrain(BridgeAdmission admission, IReco
         WalletNames.Check(account) is { } misnamed
             ? misnamed
             : await admission.RunAsync<T>(Door, async () =>
-                await accounts.FindAccountAsync(account, cancellationToken) is null ? AccountDesk.NoAccount(account) : await call()
+                await accounts.FindAccountAsync(account, cancellationToken) is null ? WalletRefusals.NoAccount(account) : await call()
             );
 }

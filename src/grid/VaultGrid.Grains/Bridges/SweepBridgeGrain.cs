@@ -22,7 +22,7 @@ internal sealed class SweepBridgeGrain(BridgeAdmission admission, IWalletStore w
             if (!Paging.Below(after).Is(out var below, out var refusal))
                 return refusal;
             if (await wallet.FindAccountAsync(account, cancellationToken) is null)
-                return AccountDesk.NoAccount(account);
+                return WalletRefusals.NoAccount(account);
 
             var listed = await store.ListAsync(account, below, limit + 1, cancellationToken);
             var (sweeps, next) = Paging.Cut(listed, limit, sweep => Paging.CursorOf(sweep.Number));

@@ -59,7 +59,7 @@ internal static class StorageComposition
         services.AddStore<IWalletStore, WalletStore>(provider => new PostgresTables(Source(provider), prepares: true));
         services.AddStore<IDepositStore, DepositStore>(provider => new PostgresTables(Source(provider), prepares: true));
         services.AddStore<IReconciliationStore, ReconciliationStore>(provider => new PostgresTables(Source(provider)));
-        services.AddStore<IStrangerStore, StrangerStore>(provider => new PostgresTables(Source(provider)));
+        services.AddStore<IExternalTransactionStore, ExternalTransactionStore>(provider => new PostgresTables(Source(provider)));
 
         static NpgsqlDataSource Source(IServiceProvider provider) => provider.GetRequiredService<NpgsqlDataSource>();
     }
@@ -89,7 +89,9 @@ internal static class StorageComposition
         services.AddStore<IWalletStore, WalletStore>(provider => provider.GetRequiredService<SqliteWalletTables>());
         services.AddStore<IDepositStore, DepositStore>(provider => provider.GetRequiredService<SqliteWalletTables>());
         services.AddStore<IReconciliationStore, ReconciliationStore>(provider => provider.GetRequiredService<SqliteWalletTables>());
-        services.AddStore<IStrangerStore, StrangerStore>(provider => provider.GetRequiredService<SqliteWalletTables>());
+        services.AddStore<IExternalTransactionStore, ExternalTransactionStore>(provider =>
+            provider.GetRequiredService<SqliteWalletTables>()
+        );
     }
 
     private static void AddStore<TService, TStore>(this IServiceCollection services, Func<IServiceProvider, ISqlTables> tables)

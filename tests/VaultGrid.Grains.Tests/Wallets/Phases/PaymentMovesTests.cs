@@ -43,7 +43,7 @@ public sealed class PaymentMovesTests
             };
             await store.AddAsync(account, "eip155:1 0xa 1");
             using var log = new UnlistedMoves();
-            var ledger = new AccountLedger(store, account, TimeProvider.System, log);
+            var ledger = new AccountState(store, account, TimeProvider.System, log);
             Assert.Null((await ledger.AddAsync(Ordered.Id, () => Ordered)).Refusal);
 
             await ledger.ChangeAsync(Ordered.Id, payment => payment.Screened(Asked));

@@ -24,7 +24,7 @@ internal sealed class UnlistedMoves : ILoggerProvider, ILogger
         Func<TState, Exception?, string> formatter
     )
     {
-        if (eventId.Id == AccountLedger.UnlistedMoveEventId)
+        if (eventId.Id == AccountState.UnlistedMoveEventId)
             _lines.Enqueue(formatter(state, exception));
     }
 

@@ -12,7 +12,7 @@ internal sealed class LedgerFactory(
     TimeProvider time
 )
 {
-    public LedgerCoordinator For(AccountLedger row, ChainLink chain, EntryApplier.OwnIntake takeOwn)
+    public LedgerCoordinator For(AccountState row, ChainLink chain, EntryApplier.OwnIntake takeOwn)
     {
         var home = new LogHost(grains, store, holders, row);
         var intake = new EntryApplier(grains, store, deposits, chain, row, takeOwn, time);

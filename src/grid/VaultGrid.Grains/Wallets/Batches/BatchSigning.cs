@@ -8,7 +8,7 @@ namespace VaultGrid.Grains.Wallets;
 /// </summary>
 internal sealed class BatchSigning(
     WalletRequests requests,
-    AccountLedger ledger,
+    AccountState ledger,
     PaymentSigning signing,
     PaymentSending sending,
     TimeProvider time

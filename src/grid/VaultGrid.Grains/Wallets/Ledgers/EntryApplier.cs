@@ -6,7 +6,7 @@ internal sealed class EntryApplier(
     IWalletStore store,
     IDepositStore deposits,
     ChainLink chain,
-    AccountLedger row,
+    AccountState row,
     EntryApplier.OwnIntake takeOwn,
     TimeProvider time
 )

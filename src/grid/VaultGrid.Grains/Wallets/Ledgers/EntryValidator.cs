@@ -1,7 +1,7 @@
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>Compares notes that are about to be written with a database that has taken the whole ledger in.</summary>
-internal sealed class EntryValidator(IWalletStore store, IDepositStore deposits, AccountLedger row)
+internal sealed class EntryValidator(IWalletStore store, IDepositStore deposits, AccountState row)
 {
     /// <summary>True where what a note tells of is stored in the account's own commits, and so goes back only with its row.</summary>
     public static bool IsInRow(WalletNote note, WalletAccount account) =>

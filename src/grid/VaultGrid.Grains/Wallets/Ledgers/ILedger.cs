@@ -14,7 +14,7 @@ internal interface ILedger
 }
 
 /// <summary>A deposit address shares the ledger of the account that gave it out.</summary>
-internal sealed class ParentLedger(IGrainFactory grains, AccountLedger row) : ILedger
+internal sealed class ParentLedger(IGrainFactory grains, AccountState row) : ILedger
 {
     public async Task<Refusal?> CatchUpAsync() => row.Replica.IsRead ? null : await ReadMajorityAsync();
 

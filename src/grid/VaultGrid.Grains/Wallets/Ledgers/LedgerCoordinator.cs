@@ -7,7 +7,7 @@ namespace VaultGrid.Grains.Wallets;
 /// turns, and goes on when its caller has stopped waiting. Used on the turns of one activation.
 /// </summary>
 internal sealed class LedgerCoordinator(
-    AccountLedger row,
+    AccountState row,
     Func<LedgerReplica, ReplicatedLog> open,
     LedgerHolders holders,
     LedgerReplay refill,
@@ -199,7 +199,7 @@ internal sealed class LedgerCoordinator(
                     RefusalCode.GridUnavailable,
                     $"no node answers that could hold the ledger of '{Account.Name}': start one"
                 );
-            await row.ChangeAccountAsync(account => AccountPast.Ruled(account, rule => rule with { IsDoubted = true }));
+            await row.ChangeAccountAsync(account => ChainRules.Change(account, rule => rule with { IsDoubted = true }));
             if ((await log.FoundAsync(survivors)).Refusal is { } unfounded)
                 return unfounded;
         }

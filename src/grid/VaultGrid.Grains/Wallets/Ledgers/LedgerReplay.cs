@@ -1,7 +1,7 @@
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>Makes an account's database and its ledger say the same. Any part of it may be repeated.</summary>
-internal sealed class LedgerReplay(AccountLedger row, EntryApplier intake, EntryValidator check, AccountJournal journal, LedgerSeed seed)
+internal sealed class LedgerReplay(AccountState row, EntryApplier intake, EntryValidator check, AccountJournal journal, LedgerSeed seed)
 {
     /// <summary>Makes notes firm whose content the database has, behind all that it has taken.</summary>
     public static async Task<Refusal?> AppendKnownAsync(ReplicatedLog log, IReadOnlyList<WalletNote> notes)

@@ -4,7 +4,7 @@ using VaultGrid.Grains.Enclaves;
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>An account's row and this site's enclaves.</summary>
-internal sealed class LogHost(IGrainFactory grains, IWalletStore store, LedgerHolders holders, AccountLedger row) : ILogHost
+internal sealed class LogHost(IGrainFactory grains, IWalletStore store, LedgerHolders holders, AccountState row) : ILogHost
 {
     private readonly string _name = row.Account.LedgerName();
 

@@ -1,7 +1,7 @@
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>One commit that makes an account's payments what some firm notes say. It is made under the account's lock.</summary>
-internal sealed class PaymentReplay(IWalletStore store, AccountLedger ledger, IChainAccount onChain)
+internal sealed class PaymentReplay(IWalletStore store, AccountState ledger, IChainAccount onChain)
 {
     private const string Displaced = "a payment that the database had forgotten has taken its place; order it anew, under the same id";
 

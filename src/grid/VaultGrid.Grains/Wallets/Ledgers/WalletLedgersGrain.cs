@@ -75,7 +75,7 @@ internal sealed partial class WalletLedgersGrain(
     public async Task<Answer<WalletAccount>> FindAsync(string account, CancellationToken cancellationToken)
     {
         if (chains.All.IsEmpty)
-            return AccountDesk.NoAccount(account);
+            return WalletRefusals.NoAccount(account);
         var owner = AccountOrigin.OwnerOf(account);
         var listing = await Survey.ListAsync();
         if (await ReopenAsync(listing, ledger => AccountOrigin.AccountOf(ledger) == owner) is { } unopened)
@@ -93,7 +93,7 @@ internal sealed partial class WalletLedgersGrain(
             return unindexed.ToRefusal();
         return (await journal.UnopenedAsync()).Find(noted => noted.Account == owner) is { } lost
             ? new Refusal(RefusalCode.GridUnavailable, JournalIndex.WayBackOf(lost))
-            : AccountDesk.NoAccount(account);
+            : WalletRefusals.NoAccount(account);
     }
 
     public async Task<Answer<Nothing>> RecallAsync(WalletAccount account, CancellationToken cancellationToken)

@@ -30,7 +30,7 @@ internal sealed partial class ReconciliationGrain(
     private async Task<Outcome<Reconciliation>> TakeUpAsync(DateTimeOffset due, CancellationToken cancellationToken)
     {
         if (await accounts.FindAccountAsync(Name, cancellationToken) is not { } account)
-            return AccountDesk.NoAccount(Name);
+            return WalletRefusals.NoAccount(Name);
         if (!chains.Find(account.Chain).Is(out var chain, out var refusal))
             return refusal;
         var reconciler = new Reconciler(account, chain, store, deposits, new AccountTokens(chain, accounts, GrainFactory), time);

@@ -11,7 +11,7 @@ namespace VaultGrid.Grains.Wallets;
 internal sealed class PaymentScreening(
     ScreeningDesk desk,
     IChainAccount onChain,
-    AccountLedger ledger,
+    AccountState ledger,
     PaymentWriter writer,
     TimeProvider time
 )

@@ -13,7 +13,7 @@ internal sealed class SweepGrain(IWalletStore wallet, ISweepStore store, IDeposi
     {
         var name = this.GetPrimaryKeyString();
         if (await wallet.FindAccountAsync(name, cancellationToken) is not { Parent: null } account)
-            return AccountDesk.NoAccount(name);
+            return WalletRefusals.NoAccount(name);
         if (await GrainFactory.CatchUpAsync(name, cancellationToken) is { } hold)
             return hold;
         if (!(await PassAsync(order, account, cancellationToken)).Is(out var pass, out var refusal))

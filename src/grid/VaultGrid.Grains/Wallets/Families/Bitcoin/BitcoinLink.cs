@@ -132,7 +132,7 @@ internal sealed class BitcoinLink(string name, ChainSettings settings, TimeProvi
         ));
     }
 
-    public override IChainAccount Open(AccountLedger ledger, HeldFunds screened) =>
+    public override IChainAccount Open(AccountState ledger, HeldFunds screened) =>
         new UtxoAccount(_client, AccountOf(ledger.Account), ledger, screened, Recent, _time);
 
     public override string? SweepFault(OrderSweeps order) =>

@@ -11,7 +11,7 @@ namespace VaultGrid.Grains.Wallets;
 internal sealed partial class UtxoAccount(
     BitcoinChain chain,
     BitcoinAccount account,
-    AccountLedger ledger,
+    AccountState ledger,
     HeldFunds screened,
     RecentSpends recent,
     TimeProvider time
@@ -160,7 +160,8 @@ internal sealed partial class UtxoAccount(
 
     public PaidTerms TermsOf(Payment payment) => new(payment.To, Contract: null, payment.Amount);
 
-    public IStrangerFinder FindStrangers(StrangerBook book, AccountPast past) => new UtxoStrangers(chain, this, ledger, book, past, time);
+    public IExternalTransactionFinder FindStrangers(ExternalTransactions book, AccountPast past) =>
+        new UtxoExternalFinder(chain, this, ledger, book, past, time);
 
     public async Task<Outcome<AccountCoins>> UnspentAsync(CancellationToken cancellationToken)
     {

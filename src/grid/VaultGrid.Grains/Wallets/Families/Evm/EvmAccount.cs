@@ -9,7 +9,7 @@ namespace VaultGrid.Grains.Wallets;
 /// An address on an EVM chain. There is no counter that could run ahead: a payment takes the lowest nonce that neither the chain nor a
 /// payment under way has.
 /// </summary>
-internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountLedger ledger, HeldFunds screened, TimeProvider time)
+internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountState ledger, HeldFunds screened, TimeProvider time)
     : INonceAccount
 {
     private readonly EthereumAddress _address = EthereumAddress.Parse(ledger.Account.Address).Value;
@@ -124,7 +124,7 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountLe
             {
                 CancelFee = GasFees.Of(transaction).MaxFee.Raised().Times(new Gas(transaction.GasLimit)),
                 FurtherNonces = authorised.Count,
-                Warnings = EvmStrangers.WarningsOf(ledger.Account),
+                Warnings = EvmExternalFinder.WarningsOf(ledger.Account),
                 To = transaction.To is null ? BuiltTransaction.ContractOf(_address, nonce).ToString() : null,
             };
         });
@@ -211,7 +211,8 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountLe
             ? EvmPayouts.TermsOf(payment.To, payment.Amount, first.Data.Span)
             : new(payment.To, payment.Asset.Contract, payment.Amount);
 
-    public IStrangerFinder FindStrangers(StrangerBook book, AccountPast past) => new EvmStrangers(chain, this, ledger, book, past, time);
+    public IExternalTransactionFinder FindStrangers(ExternalTransactions book, AccountPast past) =>
+        new EvmExternalFinder(chain, this, ledger, book, past, time);
 
     public PaymentVersion? Verify(PaymentVersion version, ReadOnlySpan<byte> signed) =>
         EthereumTransaction.DecodeSigned(signed).Is(out var whole, out _)

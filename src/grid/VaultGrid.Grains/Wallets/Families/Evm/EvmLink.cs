@@ -108,7 +108,7 @@ internal sealed class EvmLink : ChainLink, IBalanceHistory
         CancellationToken cancellationToken
     ) => new EvmHoldings(_client, depositAddresses.Prepend(account.Address), assets).SumAsync(blocks, cancellationToken);
 
-    public override IChainAccount Open(AccountLedger ledger, HeldFunds screened) => new EvmAccount(_client, this, ledger, screened, _time);
+    public override IChainAccount Open(AccountState ledger, HeldFunds screened) => new EvmAccount(_client, this, ledger, screened, _time);
 
     public override Outcome<Transfer> WithBuilt(Transfer transfer, OrderPayment order, WalletAccount account) =>
         BuiltTransaction.AddTo(transfer, order, account);

@@ -6,7 +6,7 @@ namespace VaultGrid.Grains.Wallets;
 internal sealed class AccountJournal(
     IGrainFactory grains,
     IWalletStore store,
-    AccountLedger row,
+    AccountState row,
     EntryApplier intake,
     IGrainStorageSerializer serializer,
     TimeProvider time
@@ -43,7 +43,9 @@ internal sealed class AccountJournal(
         foreach (var cluster in await ClustersAsync())
         {
             var taken = draft.State.Journals.FirstOrDefault(place => place.Term == cluster.Number) ?? new(cluster.Number, 0);
-            while (await store.ListRecordsAsync(name, taken with { Number = taken.Number + 1 }, EntryTree.PageLength) is [.., var last] page)
+            while (
+                await store.ListRecordsAsync(name, taken with { Number = taken.Number + 1 }, EntryTree.PageLength) is [.., var last] page
+            )
             {
                 if (await take([.. page.Select(record => record.ToNote(serializer))]) is { } refusal)
                     return refusal;

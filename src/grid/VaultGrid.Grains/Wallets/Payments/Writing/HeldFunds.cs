@@ -1,0 +1,142 @@
+namespace VaultGrid.Grains.Wallets;
+
+/// <summary>
+/// Keeps held deposits out of an account's payments. Of its own address only the amount is kept, or a stranger's dust would stop all
+/// payouts.
+/// </summary>
+internal sealed class HeldFunds(ChainLink chain, AccountState ledger, IDepositStore store)
+{
+    private Hash256? _holdsNothing;
+    private (HeldDeposits Of, HashSet<string> Outpoints) _coins = (HeldDeposits.None, []);
+
+    /// <summary>As of the last <see cref="RefreshAsync"/>.</summary>
+    public HeldDeposits Held { get; private set; } = HeldDeposits.None;
+
+    private WalletAccount Account => ledger.Account;
+
+    /// <summary>A lack of funds, with what is held if that may be its cause.</summary>
+    public Refusal Explain(Refusal refusal) =>
+        refusal.Code == RefusalCode.ChainFunds && !Held.IsEmpty
+            ? refusal with
+            {
+                Detail = $"{refusal.Detail}; what is frozen or no screener has cleared at {Account.Address} doesn't count",
+            }
+            : refusal;
+
+    /// <summary>
+    /// Reads what is held. Holds outlast the rule that made them, so only who has none and can get none spares the store.
+    /// </summary>
+    public async Task RefreshAsync(PaymentTerms? terms, CancellationToken cancellationToken)
+    {
+        if (terms?.Key is not { } key || key.PolicyHash == _holdsNothing)
+            return;
+
+        // The watcher first: what it records after this is above its block. A hidden account's sweeps are the sweeper's to check.
+        var isScreened = terms.Rules?.DepositScreener is not null;
+        var watch = isScreened && Account.Parent is null ? await store.FindWatchAsync(Account.Chain, cancellationToken) : null;
+        var held = await store.HeldAtAsync(Account.Chain, Account.Address, cancellationToken);
+        Held = held with { ReadThrough = held.IsWatched ? watch?.ReadThrough() : null, Rescan = watch?.RescanOf(Account.Name) };
+        _holdsNothing = !isScreened && held.IsEmpty ? key.PolicyHash : null;
+    }
+
+    /// <summary>The outpoints of the held coins. They are read again only when their sums have changed.</summary>
+    public async Task<IReadOnlySet<string>> CoinsAsync(CancellationToken cancellationToken)
+    {
+        var held = Held;
+        if (held.Version == _coins.Of.Version && held.Sums.SequenceEqual(_coins.Of.Sums))
+            return _coins.Outpoints;
+        var outpoints = new HashSet<string>();
+        foreach (var account in held.Sums.Select(sum => sum.Account).Distinct())
+            outpoints.UnionWith(await store.Held.ListCoinsAsync(account, cancellationToken));
+        _coins = (held, outpoints);
+        return outpoints;
+    }
+
+    /// <summary>Why an id that names a deposit can't be that of any other payment than its return.</summary>
+    public async Task<Refusal?> CheckOrdinaryAsync(string id, PaymentTerms terms, CancellationToken cancellationToken) =>
+        DepositReturns.DepositOf(id) is not null
+        && (terms.Rules?.DepositScreener is not null || await ReturnedByAsync(id, cancellationToken) is not null)
+            ? new Refusal(
+                RefusalCode.WalletConflict,
+                $"the id {id} is kept for the return of a refused deposit, which is a payment of its own"
+            )
+            : null;
+
+    /// <summary>The screened deposit that a payment's id names, if there is one.</summary>
+    public async Task<Movement?> ReturnedByAsync(string id, CancellationToken cancellationToken) =>
+        DepositReturns.DepositOf(id) is { } deposit
+        && await store.FindMovementsAsync([deposit], cancellationToken) is [{ Screening: not null } found]
+            ? found
+            : null;
+
+    /// <summary>An order's transfer, with the deposit that it returns; or why a held deposit forbids it.</summary>
+    public async Task<Outcome<Transfer>> AdmitAsync(
+        OrderPayment order,
+        Transfer transfer,
+        PaymentTerms terms,
+        CancellationToken cancellationToken
+    )
+    {
+        await RefreshAsync(terms, cancellationToken);
+        if (await ReturnedByAsync(order.Id, cancellationToken) is { } deposit)
+            return await ReturnAsync(order, transfer, deposit, cancellationToken);
+        if (await CheckOrdinaryAsync(order.Id, terms, cancellationToken) is { } kept)
+            return kept;
+
+        // Only a plain transfer tells how much it takes.
+        return (!transfer.Data.IsEmpty || transfer.Built is not null) && Held.Has(transfer.To)
+            ? new Refusal(
+                RefusalCode.WalletConflict,
+                $"a deposit of the token {transfer.To} is held, so it is paid only as an asset, without call data"
+            )
+            : transfer;
+    }
+
+    /// <summary>Where the watcher has seen a return spend its coin; null where it hasn't.</summary>
+    public async Task<Sighting?> FindReturnAsync(Payment payment, Movement coin, CancellationToken cancellationToken)
+    {
+        var signed = payment.Versions.Where(version => version.Hash is not null).ToDictionary(version => version.Hash!);
+        var spends = await store.FindMovementsAsync(signed.Keys.Select(hash => MovementFinder.IdOfSpend(coin, hash, 0)), cancellationToken);
+        if (spends.FirstOrDefault(one => one.State != MovementState.Lost) is not { Transaction: { } mined } spend)
+            return null;
+        var receipt = new PaymentReceipt(mined, spend.Block.Number, spend.Block.Hash, signed[mined].MaxFee);
+        return new Sighting.InBlock(signed[mined], receipt, spend.State == MovementState.Final);
+    }
+
+    private async Task<Outcome<Transfer>> ReturnAsync(
+        OrderPayment order,
+        Transfer transfer,
+        Movement deposit,
+        CancellationToken cancellationToken
+    )
+    {
+        var fault =
+            deposit.Payer() != Account.Name ? "this account doesn't pay from its address"
+            : deposit is not { State: MovementState.Final, Screening.State: ScreeningState.Refused or ScreeningState.Blocked }
+                ? "only a refused or blocked deposit is returned"
+            : order.CallerSigns ? "a return takes approvals"
+            : transfer.Amount is not null || transfer.Asset.ContractAddress != deposit.Asset.Contract
+                ? $"a return pays 'all' of {deposit.Asset.Symbol}"
+            : null;
+        foreach (var id in DepositReturns.IdsOf(deposit.Id).Where(id => id != order.Id))
+        {
+            var other = await ledger.FindAsync(id);
+            if (other is null && string.CompareOrdinal(id, order.Id) < 0)
+                fault ??= $"take the id {id} first";
+            if (other is not null && (!other.HasEnded() || other.State == PaymentState.Final))
+                fault ??= $"payment {id} returns it already";
+        }
+
+        if (fault is not null)
+            return new Refusal(RefusalCode.WalletConflict, $"deposit {deposit.Id} can't be returned: {fault}");
+        if (deposit is not { Reference: not null, Output: { } output })
+            return transfer with { Returns = deposit };
+        return await store.FindTransactionAsync(chain.Id, deposit.Transaction!, cancellationToken) is { } source
+            ? transfer with
+            {
+                Returns = deposit,
+                Coins = [new DepositCoin(source, output, DerivationPath.Parse(deposit.Path).Value.Steps[^1])],
+            }
+            : new Refusal(RefusalCode.WalletConflict, $"the transaction of deposit {deposit.Id} is not stored: rescan its block");
+    }
+}

@@ -1,0 +1,10 @@
+namespace VaultGrid.Grains.Wallets;
+
+/// <summary>Refusals for an account or a payment that does not exist.</summary>
+internal static class WalletRefusals
+{
+    public static Refusal NoAccount(string account) => new(RefusalCode.ResourceUnknown, $"the wallet has no account '{account}'");
+
+    public static Refusal NoPayment(string account, string id) =>
+        new(RefusalCode.ResourceUnknown, $"the account '{account}' has no payment '{id}'");
+}
