@@ -1,19 +1,27 @@
+using System.Diagnostics.CodeAnalysis;
+
 namespace VaultGrid.Crypto;
 
-/// <summary>
-/// Public values that were used lately, up to a weight: two generations, the young one becomes the old when it is half full, and what is
-/// found in the old one moves to the young. Safe for use from any thread.
-/// </summary>
-internal sealed class RecentlyUsed<TKey, TValue>(long capacity, Func<TValue, long> weigh)
+/// <summary>A bounded cache that evicts the least recently used entries. It wipes nothing, so it is not for secrets. Thread-safe.</summary>
+/// <remarks>
+/// Entries live in two generations. When the young one has half of the capacity, it replaces the old one, and a hit in the old one moves
+/// to the young. So an entry stays at least until others that weigh half of the capacity have been used after it.
+/// </remarks>
+/// <param name="capacity">The greatest total weight.</param>
+/// <param name="weigh">A value's weight, which must not change.</param>
+public sealed class RecentlyUsed<TKey, TValue>(long capacity, Func<TValue, long> weigh)
     where TKey : notnull
-    where TValue : class
 {
     private readonly Lock _gate = new();
     private Dictionary<TKey, TValue> _young = [];
     private Dictionary<TKey, TValue> _old = [];
     private long _weight;
 
-    /// <summary>How many there are.</summary>
+    /// <summary>A cache of at most <paramref name="capacity"/> entries.</summary>
+    public RecentlyUsed(long capacity, IEqualityComparer<TKey>? comparer = null)
+        : this(capacity, _ => 1) => _young = new(comparer);
+
+    /// <summary>The number of entries.</summary>
     public int Count
     {
         get
@@ -23,51 +31,82 @@ internal sealed class RecentlyUsed<TKey, TValue>(long capacity, Func<TValue, lon
         }
     }
 
-    /// <summary>A value, or null.</summary>
-    public TValue? Find(TKey key)
+    /// <summary>The key's value, or the type's default.</summary>
+    public TValue? Find(TKey key) => TryFind(key, out var value) ? value : default;
+
+    /// <summary>Looks a key up, which counts as a use.</summary>
+    public bool TryFind(TKey key, [MaybeNullWhen(false)] out TValue value)
     {
         lock (_gate)
         {
-            if (_young.TryGetValue(key, out var value))
-                return value;
+            if (_young.TryGetValue(key, out value))
+                return true;
             if (!_old.Remove(key, out value))
-                return null;
+                return false;
             Keep(key, value);
-            return value;
+            return true;
         }
     }
 
-    /// <summary>Keeps a value; one that is there stays.</summary>
+    /// <summary>Adds a value, unless the key has one in the young generation. For keys that determine their values.</summary>
     public void Add(TKey key, TValue value)
     {
         lock (_gate)
         {
-            if (_young.ContainsKey(key))
-                return;
-            _old.Remove(key);
+            if (!_young.ContainsKey(key))
+                Set(key, value);
+        }
+    }
+
+    /// <summary>Adds or replaces the key's value.</summary>
+    public void Set(TKey key, TValue value)
+    {
+        lock (_gate)
+        {
+            TryRemove(key, out _);
             Keep(key, value);
         }
     }
 
-    /// <summary>Keeps a value in the place of one that is there.</summary>
-    public void Set(TKey key, TValue value)
+    /// <summary>The key's value; <paramref name="value"/> is added if the key has none. Atomic.</summary>
+    public TValue GetOrAdd(TKey key, TValue value) => AddOrUpdate(key, value, cached => cached);
+
+    /// <summary>Adds a value, or replaces the cached one by the result of <paramref name="update"/>. Atomic.</summary>
+    /// <returns>The value that is cached now.</returns>
+    public TValue AddOrUpdate(TKey key, TValue value, Func<TValue, TValue> update)
     {
         lock (_gate)
-            Keep(key, value);
+        {
+            var current = TryFind(key, out var cached) ? update(cached) : value;
+            Set(key, current);
+            return current;
+        }
     }
 
-    /// <summary>Forgets everything.</summary>
+    /// <summary>Removes the key's entry; false if it has none.</summary>
+    public bool TryRemove(TKey key, [MaybeNullWhen(false)] out TValue value)
+    {
+        lock (_gate)
+        {
+            if (!_young.Remove(key, out value))
+                return _old.Remove(key, out value);
+            _weight -= weigh(value);
+            return true;
+        }
+    }
+
+    /// <summary>Removes all entries.</summary>
     public void Clear()
     {
         lock (_gate)
-            (_young, _old, _weight) = ([], [], 0);
+            (_young, _old, _weight) = (new(_young.Comparer), [], 0);
     }
 
     private void Keep(TKey key, TValue value)
     {
         var weight = weigh(value);
         if (_weight + weight > capacity / 2)
-            (_old, _young, _weight) = (_young, [], 0);
+            (_old, _young, _weight) = (_young, new(_young.Comparer), 0);
         _young[key] = value;
         _weight += weight;
     }
