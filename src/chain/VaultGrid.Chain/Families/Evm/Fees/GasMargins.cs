@@ -11,11 +11,8 @@ internal sealed class GasMargins(EvmChain chain, TimeProvider time)
 
     private static readonly TimeSpan MeasureLife = TimeSpan.FromMinutes(1);
 
-    private readonly Lock _lock = new();
-
     // By the token's contract, and a slot's under the zero address.
-    private readonly Dictionary<EthereumAddress, Task<Outcome<Gas>>> _measures = [];
-    private long _measuredSince = time.GetTimestamp();
+    private readonly RecentlyUsed<EthereumAddress, SharedCall<Outcome<Gas>>> _measures = new(capacity: 4096);
 
     public async Task<Outcome<Gas>> LimitAsync(EvmCall call, Gas estimate, CancellationToken cancellationToken)
     {
@@ -80,44 +77,12 @@ internal sealed class GasMargins(EvmChain chain, TimeProvider time)
         return ConfirmedEstimateAsync(transfer with { Data = Erc20.Transfer(unused, amount) });
     }
 
-    // One wrong answer or passing error would price a whole batch. So two must agree, or else the middle one of three counts.
-    private async Task<Outcome<Gas>> ConfirmedEstimateAsync(EvmCall call)
-    {
-        var answers = await Task.WhenAll(chain.EstimateAsync(call), chain.EstimateAsync(call));
-        if (UnitsOf(answers[0]) == UnitsOf(answers[1]))
-            return answers[0];
-        var third = await chain.EstimateAsync(call);
-        return answers.Append(third).OrderBy(UnitsOf).ElementAt(1);
+    // The estimate is shared, so one wrong answer or transient error would price a whole batch.
+    private Task<Outcome<Gas>> ConfirmedEstimateAsync(EvmCall call) =>
+        RepeatedReads.MedianOfThreeAsync(() => chain.EstimateAsync(call), gas => gas.Units);
 
-        static ulong UnitsOf(Outcome<Gas> answer) => answer.Is(out var gas, out _) ? gas.Units : 0;
-    }
-
-    private Task<Outcome<Gas>> SharedAsync(EthereumAddress subject, Func<Task<Outcome<Gas>>> measure)
-    {
-        lock (_lock)
-        {
-            if (time.GetElapsedTime(_measuredSince) >= MeasureLife)
-            {
-                _measures.Clear();
-                _measuredSince = time.GetTimestamp();
-            }
-
-            // On the thread pool, because it may outlive the grain that asked first.
-            if (!_measures.TryGetValue(subject, out var shared))
-                _measures[subject] = shared = Task.Run(MeasureAsync);
-            return shared;
-        }
-
-        async Task<Outcome<Gas>> MeasureAsync()
-        {
-            var measured = await measure();
-            if (measured.Refusal?.Code.IsRetriable() is true)
-            {
-                lock (_lock)
-                    _measures.Remove(subject);
-            }
-
-            return measured;
-        }
-    }
+    private Task<Outcome<Gas>> SharedAsync(EthereumAddress subject, Func<Task<Outcome<Gas>>> measure) =>
+        _measures
+            .GetOrAdd(subject, new() { OnThreadPool = true })
+            .RunAsync(measure, Freshness.NoOlderThan(MeasureLife, time), reuseIf: gas => gas.Refusal?.Code.IsRetriable() is not true);
 }
