@@ -51,7 +51,8 @@ public sealed class ReplayRulesTests
 
         static LedgerState After(Payment next) =>
             new LedgerState { IsSeeded = true }.After(
-                new(null!, [next]),
+                [next],
+                [],
                 new Dictionary<string, Payment> { [next.Id] = Signed(null, nonce: 1) }
             );
     }
