@@ -1,5 +1,4 @@
 using Microsoft.Extensions.DependencyInjection;
-using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Simulation;
 
@@ -91,19 +90,13 @@ internal sealed class Freezing
 
     private async Task<FreezeReceipts> SubmitAsync(KeyFreeze freeze)
     {
-        var (site, clock) = (Estate.Home, World.Clock);
-        var grid = site.GridFor(Admin.Identity, clock);
+        var site = Estate.Home;
+        var grid = site.GridFor(Admin.Identity, World.Clock);
         await grid.FreezeKeyAsync(site.Cluster, freeze.Key, FreezeSubmission.Of(freeze), default).OrSetback();
-        var authorities = new KnownAuthorities(TrustedAuthorities.Of(Estate.Admins.Authorities, clock.GetUtcNow()).Value);
-        var pins = new GridPins(PinSet.Of(Estate.Admins.Papers.AdminPolicy.Hash()));
-        var receipts = await new GridVerifier(grid, pins, authorities, clock).ConfirmFreezeAsync(
-            freeze,
-            [site.Cluster],
-            holders: [],
-            default
-        );
+        var verifier = Estate.NewVerifier(grid);
+        var receipts = await verifier.ConfirmFreezeAsync(freeze, [site.Cluster], holders: [], default);
         if (_holdsSince is null)
-            Estate.Admins.PinnedFreezes = pins.Current.KnownFreezes();
+            Estate.Admins.PinnedFreezes = verifier.Pins.Current.KnownFreezes();
         return receipts;
     }
 }

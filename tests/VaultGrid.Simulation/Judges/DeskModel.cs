@@ -19,6 +19,8 @@ internal sealed class DeskModel(Scene scene, Desk desk)
 
     private Business Business => scene.Business!;
 
+    private bool MayLackKeeper => desk.Estate.HasFormerHolders || desk.Estate.Enclaves.Any(node => !node.IsMember || !node.Awake.IsCompleted);
+
     public DailyTotal? TotalOf(Asset asset, bool isOwnCall)
     {
         if (!desk.Setup.Has(isOwnCall ? Feature.Total : Feature.QuorumTotal))
@@ -46,28 +48,18 @@ internal sealed class DeskModel(Scene scene, Desk desk)
 
     public bool IsForbidden(Withdrawal one) => IsAboveEach(one) || (NeedsBook(one) && !desk.Payees.MayBeInBook(one.Payee, one.Ordered));
 
-    /// <summary>Null for a payment that is due: only an earlier nonce can rightly keep it from its end.</summary>
-    public Cause? HindranceOf(Withdrawal one)
+    /// <summary>False for a payment that is due: only an earlier nonce can rightly keep it from its end.</summary>
+    public bool IsHindered(Withdrawal one)
     {
-        if (one.AwaitsApprovers(World.Now))
-            return Cause.Approvals;
-        if (one is { Told: Cause.Displaced, TimesPaid: 0 })
-            return Cause.Displaced;
-        if (IsBeyondCeiling(one))
-            return Cause.Fees;
+        if (one.AwaitsApprovers(World.Now) || one is { Told: Cause.Displaced, TimesPaid: 0 } || IsBeyondCeiling(one))
+            return true;
         if (one.IsSigned && !one.MayBeUnderpriced)
-            return MayBeTrue(Cause.Funds, one, World.Now) && one.Told == Cause.Funds ? Cause.Funds : null;
-        if (MayBeTrue(Cause.Freeze, one, World.Now))
-            return Cause.Freeze;
-
-        if (
-            one.Told == Cause.Keeper
-            && (desk.Estate.HasFormerHolders || desk.Estate.Enclaves.Any(node => !node.IsMember || !node.Awake.IsCompleted))
-        )
-            return Cause.Keeper;
+            return one.Told == Cause.Funds && MayBeTrue(Cause.Funds, one, World.Now);
+        if (MayBeTrue(Cause.Freeze, one, World.Now) || (one.Told == Cause.Keeper && MayLackKeeper))
+            return true;
 
         // The model only bounds these, so they count once the grid has named them. That word is judged when it is given.
-        return one.Told is Cause.Total or Cause.Funds ? one.Told : one.SpeedUpRefusal;
+        return one.Told is Cause.Total or Cause.Funds || one.SpeedUpRefusal is not null;
     }
 
     public static bool IsBeyondCeiling(Withdrawal one) =>

@@ -13,10 +13,7 @@ internal sealed class ProgressJudge(Business business)
     private IEnumerable<Withdrawal> Open => business.Withdrawals.All.Where(one => one is { End: null, IsExcused: false });
 
     /// <summary>The promise that a standstill breaks, where its kind has one of its own.</summary>
-    public Promise? NarrowPromise =>
-        business.Desk.Setup.Has(Feature.ClusterKey) && Open.Any(AwaitsHungNode) ? Promise.HungCopyIsPassed
-        : Open.Any(one => one.Told == Cause.Gap) ? Promise.GapIsFilled
-        : null;
+    public Promise? NarrowPromise => Open.Any(one => one.Told == Cause.Gap) ? Promise.GapIsFilled : null;
 
     /// <summary>Needs no lull: no mishap excuses a nonce that was taken in vain.</summary>
     public void CheckNonces()
@@ -30,6 +27,9 @@ internal sealed class ProgressJudge(Business business)
 
     public async Task DemandAsync(bool isHolderAway)
     {
+        // An order that may have been priced before a rise isn't due, and would prove nothing.
+        while (business.Desk.Chains.Any(chain => chain.FeeLevelsSince(World.Now).Min() < chain.FeeLevel))
+            await World.SleepAsync(2);
         var probes = business.Desk.PayingAccounts.Select(business.Orders.Small).ToList();
         probes.ForEach(business.Withdrawals.Follow);
         var (began, lastMove) = (World.Now, World.Now);
@@ -54,8 +54,6 @@ internal sealed class ProgressJudge(Business business)
             World.Reach(Mark.PaidWithHolderAway);
     }
 
-    private static bool AwaitsHungNode(Withdrawal one) => one.Awaits?.Contains("did not answer within", StringComparison.Ordinal) is true;
-
     private static bool TookNonceInVain(Withdrawal one) =>
         one is { GaveWay: true, Nonce: not null, HasBrokenPromise: false }
         && (one is { Told: Cause.Fees, WasApprovedBeyondCeiling: true } or { Told: Cause.Total or Cause.Funds, IsSigned: false });
@@ -63,7 +61,7 @@ internal sealed class ProgressJudge(Business business)
     private static string Describe(Withdrawal blocked, Withdrawal blocker) =>
         $"{blocked.Id} waits behind {blocker.Id}, which is {blocker.Awaits}";
 
-    private bool IsDue(Withdrawal one) => !one.HasBrokenPromise && business.Model.HindranceOf(one) is null;
+    private bool IsDue(Withdrawal one) => !one.HasBrokenPromise && !business.Model.IsHindered(one);
 
     private Withdrawal? BlockerOf(Withdrawal one) =>
         Open.Where(other => other.Account == one.Account && other.Nonce < one.Nonce && !IsDue(other)).MinBy(other => other.Nonce);

@@ -67,9 +67,6 @@ internal enum Promise
     /// <summary>The same behind a free nonce: the wallet orders a transfer that uses it up.</summary>
     GapIsFilled,
 
-    /// <summary>The same for a cluster key: a repeated call doesn't keep going to the node that hangs.</summary>
-    HungCopyIsPassed,
-
     /// <summary>A payment that gives way blocks no other by a nonce that it couldn't use when it took it.</summary>
     NonceOnlyWhenPayable,
 
@@ -92,6 +89,9 @@ internal enum Promise
 
     /// <summary>A Bitcoin account shows what the blocks give it, whatever has passed a pool.</summary>
     BalanceIsTrue,
+
+    /// <summary>Ledgers and watchers report nothing that <c>doctor</c> would complain of.</summary>
+    WalletIsHealthy,
     CallsEnd,
 
     /// <summary>While one node of three is lost, the wallet pays without anybody accepting lacks.</summary>

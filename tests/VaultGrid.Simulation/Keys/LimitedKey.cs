@@ -59,6 +59,7 @@ internal sealed class LimitedKey(Scene scene)
             _total.JudgeShortage($"{units} units are refused with {refusal}", claim.Asked);
         _total.OnEnded(claim);
         Setbacks.Unless(refusal is null, $"{refusal}");
+        scene.Freezing.OnSigned($"a transfer of {units} units", isOwnCall: false, claim.Asked);
         await JudgeShownAsync();
     }
 

@@ -11,6 +11,10 @@ internal sealed class OrderJudge(World world)
 
     public bool HasEndedRequests { get; private set; }
 
+    /// <summary>The node that alone has the key's newest policy, if one does.</summary>
+    public NodeId? OnlyNodeWithNewestPolicy =>
+        _keys.GroupBy(node => node.Value?.Policies.Current.Number).MaxBy(same => same.Key)?.ToList() is [var only] ? only.Key : null;
+
     /// <summary>A change may take effect from now on, whatever its caller is told.</summary>
     public void Executing(KeyPolicy next)
     {

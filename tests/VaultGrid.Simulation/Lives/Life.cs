@@ -75,18 +75,6 @@ internal sealed class Life
             return;
         }
 
-        var (left, moment) = (
-            dice.Between(1, dice.Of(15, 40)),
-            new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously)
-        );
-        World.Acted += Count;
-        await Task.WhenAny(moment.Task, World.SleepAsync(2));
-        World.Acted -= Count;
-
-        void Count()
-        {
-            if (--left == 0)
-                moment.SetResult();
-        }
+        await World.AwaitActsAsync(dice.Between(1, dice.Of(15, 40)));
     }
 }

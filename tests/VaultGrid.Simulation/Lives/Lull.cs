@@ -20,6 +20,9 @@ internal static class Lull
 
         // Ledgers don't cross sites, so the wallet needs the only node of its own.
         var dispensable = estate.Enclaves.Skip(estate.Setup.IsOneSite ? 0 : 1).ToList();
+        var newest = estate.Judge.Order.OnlyNodeWithNewestPolicy;
+        if (estate.Setup.Has(Feature.ClusterKey) && dispensable.RemoveAll(node => node.Node == newest) > 0)
+            scene.World.Allow(Allowance.PolicyAtOneNode);
         var lacksLedger = business.Operator.HasLostLedger || troubles.Unmended.Except(dispensable.Select(node => node.Node)).Any();
         if (troubles.IsDatabaseEmpty || (absent > 1 && troubles.Unmended.Count > 0) || lacksLedger)
         {

@@ -5,6 +5,7 @@ internal sealed class Mishaps(Estate estate)
 {
     private readonly List<(Site Site, string Folder, TimeSpan Taken)> _databases = [];
     private readonly Dictionary<NodeId, (Hash256 Device, DirectorySnapshot Disk)> _disks = [];
+    private readonly List<string> _lasting = [];
     private TaskCompletionSource _calm = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     /// <summary>The steps of all mishaps so far.</summary>
@@ -22,14 +23,17 @@ internal sealed class Mishaps(Estate estate)
         _calm = new(TaskCreationOptions.RunContinuationsAsynchronously);
     }
 
-    /// <summary>Switches something on, and after a drawn time off.</summary>
+    /// <summary>Switches something on, and after a drawn time off, unless the same mishap of another step still lasts.</summary>
     public async Task LastAsync(string what, Dice dice, Action<bool> set)
     {
         var seconds = dice.Of(1, 5, 20, 60);
         World.Trace.Tell($"{what}, for up to {seconds} s");
+        _lasting.Add(what);
         set(true);
         await Task.WhenAny(World.SleepAsync(seconds), _calm.Task);
-        set(false);
+        _lasting.Remove(what);
+        if (!_lasting.Contains(what))
+            set(false);
     }
 
     /// <summary>Takes the copies that databases and disks can go back to.</summary>

@@ -68,12 +68,14 @@ internal sealed class Scene
     /// <summary>Has a key without a wallet sign. Under a total, dice choose the amounts.</summary>
     public async Task SignAsync(Site site, Dice? dice = null)
     {
+        if (_limited is not null)
+        {
+            await (dice is null ? _limited.SignAsync(1) : _limited.SpendAsync(dice));
+            return;
+        }
+
         var asked = World.Now;
-        await (
-            _limited is null ? Key.SignAsync(site)
-            : dice is null ? _limited.SignAsync(1)
-            : _limited.SpendAsync(dice)
-        );
+        await Key.SignAsync(site);
         Freezing.OnSigned("a signature", isOwnCall: false, asked);
     }
 

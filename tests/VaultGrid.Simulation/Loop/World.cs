@@ -53,6 +53,21 @@ internal sealed class World : IDisposable
 
     public void OnActed() => Acted?.Invoke();
 
+    /// <summary>Waits for so many enclave calls and commits, but for two seconds at most.</summary>
+    public async Task AwaitActsAsync(int count)
+    {
+        var reached = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        Acted += CountDown;
+        await Task.WhenAny(reached.Task, SleepAsync(2));
+        Acted -= CountDown;
+
+        void CountDown()
+        {
+            if (--count == 0)
+                reached.SetResult();
+        }
+    }
+
     public void Reach(Mark mark, bool isReached = true)
     {
         if (isReached)

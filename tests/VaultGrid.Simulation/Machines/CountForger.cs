@@ -17,8 +17,7 @@ internal sealed class CountForger(World world, Dice dice)
         void Set(bool isOn)
         {
             foreach (var node in estate.Enclaves)
-                node.Intercept = (kind, answer) =>
-                    isOn && kind == EnclaveCallKind.Count ? forger.Twist(node, node == estate.Liar, answer) : answer;
+                node.ForgeCount = isOn ? answer => forger.Twist(node, node == estate.Liar, answer) : null;
         }
     }
 

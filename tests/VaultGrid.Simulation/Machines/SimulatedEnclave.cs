@@ -30,6 +30,9 @@ internal sealed class SimulatedEnclave(World world, NodeId node, DirectoryInfo d
     /// <summary>Sees each of its answers, and says what the silo gets.</summary>
     public Func<EnclaveCallKind, ReadOnlyMemory<byte>, Outcome<ReadOnlyMemory<byte>>>? Intercept { get; set; }
 
+    /// <summary>Replaces the node's statements of what it has counted against totals.</summary>
+    public Func<ReadOnlyMemory<byte>, ReadOnlyMemory<byte>>? ForgeCount { get; set; }
+
     /// <summary>How often this machine was brought a version that it couldn't verify.</summary>
     public int UnprovenVersions { get; private set; }
 
@@ -127,6 +130,8 @@ internal sealed class SimulatedEnclave(World world, NodeId node, DirectoryInfo d
             UnprovenVersions++;
         if (answer.Refusal?.Code == RefusalCode.EnclaveFault)
             world.Break(Promise.NoFault, $"node {node} fails in a {kind} call");
+        if (ForgeCount is not null && kind == EnclaveCallKind.Count && answer.Is(out var count, out _))
+            answer = ForgeCount(count);
         if (Intercept is not null && answer.Is(out var honest, out _))
             answer = Intercept(kind, honest);
         return Liar?.Change(kind, answer) ?? answer;

@@ -1,3 +1,5 @@
+using VaultGrid.Model.Certificates;
+
 namespace VaultGrid.Simulation;
 
 /// <summary>The sites and their people, and what the operator knows of the machines without asking the grid.</summary>
@@ -65,6 +67,13 @@ internal sealed class Estate
     public Site SiteOf(NodeId node) => Sites.Single(site => site.Cluster == node.Cluster);
 
     public NamedDevices DevicesOf(IEnumerable<NodeId> nodes) => NamedDevices.Of(nodes.Select(node => Devices[node]));
+
+    /// <summary>A verifier that has pinned only the administrators.</summary>
+    public GridVerifier NewVerifier(IVaultGrid grid)
+    {
+        var trusted = TrustedAuthorities.Of(Admins.Authorities, World.Clock.GetUtcNow()).Value;
+        return new GridVerifier(grid, new GridPins(PinSet.Of(Admins.Papers.AdminPolicy.Hash())), new(trusted), World.Clock);
+    }
 
     public async Task<SignedStatement> SessionKeyAsync(NodeId node)
     {

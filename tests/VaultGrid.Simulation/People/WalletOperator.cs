@@ -65,6 +65,24 @@ internal sealed class WalletOperator(Business business)
             );
     }
 
+    /// <summary>Reads what <c>doctor</c> reads for its checks "wallet" and "deposits".</summary>
+    public async Task DemandHealthyAsync()
+    {
+        var ledgers = await Wallet.GetLedgersAsync(default).OrSetback();
+        Setbacks.Unless(ledgers.Lacks is [], string.Join("; ", ledgers.Lacks));
+        foreach (var ledger in ledgers.Accounts)
+        {
+            var isSound = ledger is { Refill: null, Waits: null, Lagging: [], IsHandedOver: true };
+            Setbacks.Unless(isSound, $"{ledger}, lagging at [{string.Join(", ", ledger.Lagging)}]");
+        }
+
+        foreach (var account in Desk.HotAccounts)
+        {
+            var watch = await Wallet.GetWatchAsync(account.Name, default).OrSetback();
+            Setbacks.Unless(watch is { Alarm: null, Problem: null }, $"the watcher of '{account.Name}': {watch.Alarm ?? watch.Problem}");
+        }
+    }
+
     // A screened key spends only what its watcher has seen come.
     private async Task RescanAsync()
     {

@@ -81,7 +81,7 @@ internal sealed class Desk : IDisposable
         get
         {
             if (_pinned?.Foundings != Estate.Foundings)
-                _pinned = (Estate.Foundings, NewVerifier());
+                _pinned = (Estate.Foundings, Estate.NewVerifier(Grid));
             return _pinned!.Value.Verifier;
         }
     }
@@ -111,12 +111,6 @@ internal sealed class Desk : IDisposable
         Screener.Dispose();
         Reviewer?.Dispose();
         OwnKey?.Dispose();
-    }
-
-    private GridVerifier NewVerifier()
-    {
-        var trusted = TrustedAuthorities.Of(Estate.Admins.Authorities, World.Clock.GetUtcNow()).Value;
-        return new GridVerifier(Grid, new GridPins(PinSet.Of(Estate.Admins.Papers.AdminPolicy.Hash())), new(trusted), World.Clock);
     }
 
     private TlsIdentity NewIdentity(string name)
