@@ -67,6 +67,9 @@ internal sealed class MemoryWatch : IAsyncDisposable
     /// <summary>Changes each receipt, whether it comes alone or with its block's.</summary>
     public Action<JsonObject>? OnReceipt { get; set; }
 
+    /// <summary>Runs while a call of the named method waits for the node.</summary>
+    public Func<string, Task>? BeforeAnswer { get; set; }
+
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     public static async Task<MemoryWatch> StartAsync(bool hasTraces = false)
@@ -204,6 +207,8 @@ internal sealed class MemoryWatch : IAsyncDisposable
         protected override async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
         {
             var call = JsonNode.Parse(await request.Content!.ReadAsStringAsync(cancellationToken))!;
+            if (watch.BeforeAnswer is { } interrupt)
+                await interrupt((string)call["method"]!);
             return new() { Content = new ByteArrayContent(watch.Answer(call)) };
         }
     }

@@ -80,6 +80,19 @@ internal sealed class AddressIssuer(
         ];
     }
 
+    /// <summary>
+    /// The first block in which a noted address could be paid, but wasn't watched according to this database; null if there is none.
+    /// A restored address counts too: a second failover may have lost the rescan that was ordered for it.
+    /// </summary>
+    public async Task<ulong?> FirstUnwatchedBlockAsync(IReadOnlyList<AddressNote> notes, CancellationToken cancellationToken)
+    {
+        var stored = await store.FindIssuedAsync(account.Name, notes.Select(note => note.Reference), cancellationToken);
+        var watchedFrom = stored.Select(NoteOf).ToLookup(own => (own.Reference, own.Index), own => own.FirstBlock);
+        return notes
+            .Where(note => watchedFrom[(note.Reference, note.Index)].All(block => block > note.FirstBlock))
+            .Min(note => (ulong?)note.FirstBlock);
+    }
+
     /// <summary>Gives references their missing addresses, unless another customer was given those since. Answers how many.</summary>
     public async Task<Outcome<int>> RecoverAsync(IReadOnlyList<AddressNote> missing, CancellationToken cancellationToken)
     {

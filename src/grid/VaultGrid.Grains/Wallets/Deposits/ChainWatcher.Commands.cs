@@ -118,6 +118,9 @@ internal sealed partial class ChainWatcher
     private Task<Refusal?> BeginRescanAsync(Rescan rescan) =>
         ChangeAsync(change =>
         {
+            // The account may have gained addresses that the running rescan has not looked for.
+            if (_state.RescanOf(rescan.Account) is not null)
+                _epoch++;
             var others = _state.Rescans.RemoveAll(other => other.Account == rescan.Account);
             change.State = change.State with
             {

@@ -13,7 +13,8 @@ internal sealed partial class ChainWatcher
     private readonly GrainLock _commits = new();
     private ChainWatchState _state = null!;
 
-    // Counts the changes after which a reading that is under way may be wrong: lost blocks, and commits of another activation.
+    // Counts the changes after which a reading that is under way may be wrong: lost blocks, commits of another activation,
+    // a database that has gone back, and a rescan that is ordered again.
     private long _epoch;
 
     private RetryTimes Times => new(chain.PollInterval);
@@ -23,10 +24,11 @@ internal sealed partial class ChainWatcher
     private Task<bool> LoadAsync(CancellationToken cancellationToken) =>
         _commits.TakeAsync(async () =>
         {
-            if (await store.FindWatchAsync(chain.Id, cancellationToken) is not { } stored)
-                return false;
-            if (stored.Version != _state?.Version)
+            var stored = await store.FindWatchAsync(chain.Id, cancellationToken);
+            if (stored?.Version != _state?.Version)
                 _epoch++;
+            if (stored is null)
+                return false;
             _state = stored;
             return true;
         });

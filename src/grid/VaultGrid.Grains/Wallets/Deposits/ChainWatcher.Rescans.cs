@@ -32,7 +32,7 @@ internal sealed partial class ChainWatcher
         }
 
         // Nodes that fail get a pause.
-        var overtaken = next > rescan.Next ? await ChangeAsync(change => Advance(change, rescan, next)) : null;
+        var overtaken = next > rescan.Next ? await AdvanceRescanAsync(rescan, next, visit) : null;
         return (overtaken ?? trouble) is { } held ? held : areAllRead;
     }
 
@@ -80,6 +80,13 @@ internal sealed partial class ChainWatcher
         await Book.EnterAsync(change, read.Value, deposits, cancellationToken);
         return deposits.Count > 0;
     }
+
+    private Task<Refusal?> AdvanceRescanAsync(Rescan rescan, ulong next, BlockVisit visit) =>
+        ChangeAsync(visit, change =>
+        {
+            Advance(change, rescan, next);
+            return Task.FromResult(true);
+        });
 
     // The account may have begun another meanwhile.
     private static void Advance(WatchChange change, Rescan rescan, ulong next) =>

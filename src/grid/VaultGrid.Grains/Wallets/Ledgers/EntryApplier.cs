@@ -70,12 +70,10 @@ internal sealed class EntryApplier(
     private async Task<Refusal?> TakeAddressesAsync(List<AddressNote> notes, LedgerReplica draft)
     {
         await Issuer.MarkNotedAsync(notes, CancellationToken.None);
+        if (await Issuer.FirstUnwatchedBlockAsync(notes, CancellationToken.None) is { } first)
+            draft.State = draft.State with { RescanFrom = Math.Min(first, draft.State.RescanFrom ?? first) };
         if (await Issuer.MissingAsync(notes, CancellationToken.None) is not [_, ..] missing)
             return null;
-
-        // Stored first, since nothing shows afterwards that these addresses were ever unwatched.
-        var first = missing.Min(note => note.FirstBlock);
-        draft.State = draft.State with { RescanFrom = Math.Min(first, draft.State.RescanFrom ?? first) };
         if (!await row.SaveAsync(draft))
             return LedgerRefusals.Stale;
         var added = await Issuer.RecoverAsync(missing, CancellationToken.None);
