@@ -1,4 +1,5 @@
 using System.Reflection;
+using System.Text.Json.Serialization;
 
 namespace VaultGrid.Testing;
 
@@ -26,10 +27,13 @@ public static class Filled
                 .GetParameters()
                 .Select(parameter => Member(parameter.ParameterType, new NullabilityInfoContext().Create(parameter), sparse)),
         ]);
-        foreach (var property in type.GetProperties().Where(property => property.SetMethod is not null))
+        foreach (var property in type.GetProperties().Where(IsSent))
             property.SetValue(made, Member(property.PropertyType, new NullabilityInfoContext().Create(property), sparse));
         return made;
     }
+
+    private static bool IsSent(PropertyInfo property) =>
+        property.SetMethod is not null && property.GetCustomAttribute<JsonIgnoreAttribute>()?.Condition != JsonIgnoreCondition.Always;
 
     private static object? Member(Type type, NullabilityInfo nullability, bool sparse) =>
         sparse && nullability.ReadState == NullabilityState.Nullable ? null : Make(type, sparse);

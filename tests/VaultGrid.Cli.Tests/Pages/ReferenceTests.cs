@@ -24,14 +24,19 @@ public sealed class ReferenceTests
         );
 
     [Theory]
-    [InlineData("session.mismatch", "proves nothing: 0 holders state it now, and 2 must", "this machine's clock")]
     [InlineData("caller.unauthenticated", "certificate.revoked: vaultgrid://ca/relay is revoked", "the key stays")]
     [InlineData("certificate.untrusted", "vaultgrid://relay/main doesn't chain to the pinned root", "the newest bundle")]
     [InlineData("certificate.untrusted", "vaultgrid://relay/main has no certificate path to the pinned root", "the newest bundle")]
     [InlineData("state.conflict", "the backup is of another version, or another share", "'vaultgrid key backup' again")]
-    [InlineData("input.malformed", "nothing is cleared on own.txt: it is empty, or no regular file", "screener --check")]
     public void Hint_follows_the_cause_that_the_detail_names(string code, string detail, string says) =>
-        Assert.Contains(says, Hints.For(code, detail), StringComparison.Ordinal);
+        Assert.Contains(says, Hints.For(new Client.Problem(code, detail)), StringComparison.Ordinal);
+
+    [Theory]
+    [InlineData(RefusalCode.SessionMismatch, ReasonKind.TooFewStatements, "this machine's clock")]
+    [InlineData(RefusalCode.InputMalformed, ReasonKind.SanctionsListUnfit, "screener --check")]
+    [InlineData(RefusalCode.GridUnavailable, ReasonKind.PossiblyPaid, "don't refund")]
+    public void Hint_follows_the_reason(RefusalCode code, ReasonKind reason, string says) =>
+        Assert.Contains(says, Hints.For(new Refusal(code, "any sentence") { Reason = reason }), StringComparison.Ordinal);
 
     [Fact]
     public void Hints_name_commands_and_options_that_exist() =>

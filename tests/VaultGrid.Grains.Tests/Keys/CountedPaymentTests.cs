@@ -60,9 +60,8 @@ public sealed class CountedPaymentTests
         );
         Assert.Contains("waiting doesn't help", told.Refusal?.Detail, StringComparison.Ordinal);
         Assert.EndsWith("do not permit this now", untold.Refusal?.Detail, StringComparison.Ordinal);
-        Assert.False(
-            LimitAdvice.IsIn((await site.As("client/blind").GetRequestAsync(tooMuch.Id, VaultSite.Cancellation)).Value.Refusal?.Detail)
-        );
+        var stored = (await site.As("client/blind").GetRequestAsync(tooMuch.Id, VaultSite.Cancellation)).Value;
+        Assert.Null(SentenceReader.ReadTotal(stored.Refusal?.Detail));
         Assert.Empty((await site.As("client/blind").ListKeyLimitsAsync(new() { Key = key }, VaultSite.Cancellation)).Value.Items);
         var listed = (await site.As("client/desk").ListKeyLimitsAsync(new() { Key = key }, VaultSite.Cancellation)).Value.Items;
         Assert.InRange(Assert.Single(Assert.Single(listed).Totals).Percent, 75, 82);
@@ -117,8 +116,8 @@ public sealed class CountedPaymentTests
             refusal!.Detail,
             StringComparison.Ordinal
         );
-        Assert.Equal(refusal.Detail, LimitAdvice.ForExpiry(refusal.Detail, DateTimeOffset.UnixEpoch.AddYears(200)));
-        Assert.Matches("paid now; it expires at 1970.*, before enough", LimitAdvice.ForExpiry(refusal.Detail, DateTimeOffset.UnixEpoch));
+        Assert.Equal(refusal, LimitAdvice.ForExpiry(refusal, DateTimeOffset.UnixEpoch.AddYears(200)));
+        Assert.Matches("paid now; it expires at 1970.*, before enough", LimitAdvice.ForExpiry(refusal, DateTimeOffset.UnixEpoch).Detail);
 
         Task<Outcome<RequestStatus>> SpendAsync(params uint[] indexes)
         {

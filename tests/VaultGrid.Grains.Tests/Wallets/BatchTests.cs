@@ -230,10 +230,10 @@ public sealed class BatchTests(WalletSite site) : WalletTests(site)
         Assert.Null(await WhyNotAsync(2.9m));
         Assert.Contains("of the total 6 ETH in 1d", await WhyNotAsync(2, 2), StringComparison.Ordinal);
         var preview = await Site.Wallet.PreviewAsync(account.Name, account.Order("second") with { Amount = "3.2" }, Cancellation);
-        var foretold = LimitAdvice.ForetoldBy(preview.Value.Detail);
+        var foretold = preview.Value.ExpectedRefusal();
         Assert.Contains(custody == "dealt" ? "waiting doesn't help" : "waiting helps", foretold?.Detail, StringComparison.Ordinal);
         var repeated = await Site.Wallet.PreviewAsync(account.Name, account.Order("first") with { Amount = "3.2" }, Cancellation);
-        Assert.Null(LimitAdvice.ForetoldBy(repeated.Value.Detail));
+        Assert.Null(repeated.Value.ExpectedRefusal());
 
         async Task<string?> WhyNotAsync(params decimal[] amounts)
         {

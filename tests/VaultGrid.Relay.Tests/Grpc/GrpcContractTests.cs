@@ -63,7 +63,8 @@ public sealed class GrpcContractTests(RelayFixture fixture) : IClassFixture<Rela
 
     private static void AssertAlike(Type record, MessageDescriptor message)
     {
-        var members = VaultGridJson.Answers.Options.GetTypeInfo(record).Properties;
+        // A member that JSON ignores has no getter.
+        var members = VaultGridJson.Answers.Options.GetTypeInfo(record).Properties.Where(member => member.Get is not null).ToList();
         Assert.Equal(
             members.Select(member => $"{message.Name}.{member.Name}: {ExpectedType(member)}").Order(),
             message

@@ -101,7 +101,8 @@ step('only a deposit is “held”: no node, share, payment or session is', asyn
   const [safety] = (await rest('/v1/key-safety?name=treasury')).items;
   const lack = { holdersSummary: 'has 1 of 2; 1/1 is suspended', holdersRemedy: 'find out why a node is suspended' };
   const detail = 'waits for another account of this address, which has nonce 0 and is held up';
-  const stuck = { ...(await order('delayed', { to: SUPPLIER })), state: 'sent', detail };
+  const reason = { name: 'earlier-payment', remedy: 'time', nonce: 0 };
+  const stuck = { ...(await order('delayed', { to: SUPPLIER })), state: 'sent', detail, reason };
   const answers = {
     'GET /v1/clusters/1': { ...cluster, nodes: cluster.nodes.map(node => ({ ...node, phase: 'held' })) },
     'GET /v1/key-safety?cached=true&limit=500': { items: [{ ...safety, ...lack }] },

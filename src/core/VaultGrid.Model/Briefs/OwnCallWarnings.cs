@@ -1,5 +1,4 @@
 using VaultGrid.Model.Effects;
-using VaultGrid.Model.Rules;
 
 namespace VaultGrid.Model;
 
@@ -12,8 +11,8 @@ public static class OwnCallWarnings
         ArgumentNullException.ThrowIfNull(refusal);
         ArgumentNullException.ThrowIfNull(reading);
 
-        // Advice on a total is read up to the sentence's end.
-        return refusal.Code == RefusalCode.PolicyRules && !LimitAdvice.IsIn(refusal.Detail) && reading.Losses is [var loss, ..]
+        // A short total gets no warning: older peers read its advice up to the sentence's end.
+        return refusal is { Code: RefusalCode.PolicyRules, Reason.Total: null } && reading.Losses is [var loss, ..]
             ? refusal with
             {
                 Detail = $"{refusal.Detail}; warning: {loss}; check the payee, and ask for approvals if it is meant",

@@ -1,8 +1,8 @@
 namespace VaultGrid.Grains;
 
 /// <summary>
-/// What a program needs to know of a refusal beyond its code. It is no part of <see cref="Refused"/>, because that is stored, and older
-/// silos refuse stored members that they don't know. They also send no facts, so an answer must be usable without them.
+/// What only the grid's own programs need to know of a refusal, and nobody stores. Older silos send no facts, so an answer must be usable
+/// without them.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("vg.answer.facts.v1")]
 public sealed record RefusalFacts

@@ -6,16 +6,31 @@ namespace VaultGrid.Grains;
 [GenerateSerializer, Immutable, Alias("vg.answer.refused.v1")]
 public sealed record Refused([property: Id(0)] string Code, [property: Id(1)] string Detail)
 {
+    /// <summary>The reason, where it says more than the code. Read it through <see cref="ToRefusal"/>.</summary>
+    [Id(2), Droppable]
+    public RefusalReason? StatedReason { get; init; }
+
     /// <summary>Packs a refusal.</summary>
     public static Refused Of(Refusal refusal)
     {
         ArgumentNullException.ThrowIfNull(refusal);
-        return new Refused(refusal.Code.Name(), refusal.Detail);
+        var reason = refusal.Reason;
+        RefusalReason? implied = ReasonKinds.ImpliedBy(refusal.Code);
+        return new Refused(refusal.Code.Name(), refusal.Detail) { StatedReason = reason == implied ? null : reason };
     }
 
     /// <summary>Unpacks it; a code that this version does not know becomes <c>grid.unavailable</c>.</summary>
     public Refusal ToRefusal() =>
         RefusalCodes.TryParse(Code, out var code)
-            ? new Refusal(code, Detail)
-            : new Refusal(RefusalCode.GridUnavailable, $"a newer part of the grid refused with '{Code}': {Detail}");
+            ? new Refusal(code, Detail) { Reason = StatedReason }
+            : new Refusal(RefusalCode.GridUnavailable, $"a newer part of the grid refused with '{Code}': {Detail}")
+            {
+                Reason = StatedReason,
+            };
+
+    /// <summary>Compares code and sentence, as <see cref="Refusal"/> does.</summary>
+    public bool Equals(Refused? other) => other is not null && Code == other.Code && Detail == other.Detail;
+
+    /// <inheritdoc/>
+    public override int GetHashCode() => HashCode.Combine(Code, Detail);
 }

@@ -29,7 +29,20 @@ public sealed record Payment
 
     /// <summary>What it waits for, or why it ended unpaid.</summary>
     [Id(5)]
-    public string? Detail { get; init; }
+    public string? Detail
+    {
+        get;
+        init
+        {
+            if (value != field)
+                Reason = null;
+            field = value;
+        }
+    }
+
+    /// <summary>The reason of the <see cref="Detail"/>. Another sentence clears it, so set it after the sentence.</summary>
+    [Id(68), Droppable]
+    public RefusalReason? Reason { get; init; }
 
     /// <summary>The chain.</summary>
     [Id(6)]
@@ -145,7 +158,20 @@ public sealed record Payment
 
     /// <summary>What held it up at the last look: its chain, its nodes or its key.</summary>
     [Id(22)]
-    public string? Hindrance { get; init; }
+    public string? Hindrance
+    {
+        get;
+        init
+        {
+            if (value != field)
+                HindranceReason = null;
+            field = value;
+        }
+    }
+
+    /// <summary>The reason of the <see cref="Hindrance"/>. Another sentence clears it, so set it after the sentence.</summary>
+    [Id(69), Droppable]
+    public RefusalReason? HindranceReason { get; init; }
 
     /// <summary>What its transaction moved beside the ordered amount; where that amount was not paid, all that it moved.</summary>
     [Id(23)]
@@ -162,6 +188,26 @@ public sealed record Payment
     /// <summary>The screening of its first transaction, as it was last read, without the verdicts' bytes.</summary>
     [Id(67), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Screening? Screening { get; init; }
+
+    /// <summary>The same payment, with the sentence and the reason of the refusal that makes it wait.</summary>
+    public Payment WaitingFor(Refusal refusal) => this with { Detail = refusal.Detail, Reason = refusal.Reason };
+
+    /// <summary>The one reason that callers are shown for a waiting payment; null once it has ended, or if only a sentence tells.</summary>
+    public RefusalReason? WaitReason()
+    {
+        if (HasEnded())
+            return null;
+        if (State == PaymentState.Unknown)
+            return ReasonKind.PossiblyPaid;
+        if (Detail is null && Hindrance is null)
+            return ReasonKind.InProgress;
+
+        // A passing hindrance must not hide that a person has to act.
+        var reason = Reason ?? SentenceReader.ReadPayment(Detail);
+        if (reason is { Remedy: Remedies.Person or Remedies.Nothing })
+            return reason;
+        return HindranceReason ?? SentenceReader.ReadPayment(Hindrance) ?? reason;
+    }
 
     /// <summary>True where its caller is to sign it, and must wait for screening first.</summary>
     public bool KeepsCallerWaiting() => Versions is [{ RequestId: null, Hash: null }] && (GivesWay || Screening?.Holds() is true);

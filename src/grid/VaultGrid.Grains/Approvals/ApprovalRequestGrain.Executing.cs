@@ -60,7 +60,7 @@ internal sealed partial class ApprovalRequestGrain : IRemindable
                 },
                 cancellationToken
             );
-            _tried = answer.Refusal?.ToRefusal().Code is { } code && MayPassWithTime(code) ? [] : approvers;
+            _tried = answer.Refusal?.ToRefusal() is { } refusal && MayPassWithSameApprovals(refusal) ? [] : approvers;
         }
         catch (Exception exception) when (exception.MayPass())
         {
@@ -74,15 +74,10 @@ internal sealed partial class ApprovalRequestGrain : IRemindable
     }
 
     // A delay of the rules ends, a limit gets room, a screener answers, rights come back.
-    private static bool MayPassWithTime(RefusalCode code) =>
-        code.IsRetriable()
-        || code
-            is RefusalCode.PolicyWaiting
-                or RefusalCode.PolicyRules
-                or RefusalCode.ScreeningWaits
-                or RefusalCode.ScreeningHeld
-                or RefusalCode.KeyFrozen
-                or RefusalCode.CallerRefused;
+    private static bool MayPassWithSameApprovals(Refusal refusal) =>
+        refusal.Code.IsRetriable()
+        || refusal.Hold is SigningHold.Deferred or SigningHold.Blocked
+        || refusal.Code == RefusalCode.CallerRefused;
 
     [LoggerMessage(EventId = 4640, Level = LogLevel.Warning, Message = "Request {Request} could not be executed; it will be tried again")]
     private static partial void LogNotExecuted(ILogger logger, Exception exception, RequestId request);

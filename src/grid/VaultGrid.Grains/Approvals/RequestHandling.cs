@@ -84,7 +84,7 @@ internal sealed class RequestHandling(
         if (report.Executor is not { } filer || await rights.CheckAsync(filer, report.Request, cancellationToken) is not { } denied)
             return await ExecuteAsync(stored, cancellationToken);
 
-        if (report.Refusal?.Detail != denied.Detail)
+        if (report.Refusal?.ToRefusal() != denied)
             await stored.SaveAsync(report with { Refusal = Refused.Of(denied), Changed = time.GetUtcNow().NotBefore(report.Changed) });
         return denied;
     }

@@ -56,7 +56,10 @@ internal sealed partial class WalletBridgeGrain(BridgeAdmission admission, IWall
             async found =>
                 (await FindAsync(found, fresh: false) ?? await FindAsync(found, fresh: true)) is { } ledger
                     ? ledger
-                    : new Refusal(RefusalCode.GridUnavailable, $"the ledger of account '{account}' was not checked yet; repeat the call"),
+                    : new Refusal(RefusalCode.GridUnavailable, $"the ledger of account '{account}' was not checked yet; repeat the call")
+                    {
+                        Reason = ReasonKind.LedgerCatchingUp,
+                    },
             cancellationToken
         );
 
@@ -219,6 +222,7 @@ internal sealed partial class WalletBridgeGrain(BridgeAdmission admission, IWall
             ? payment with
             {
                 Hindrance = $"waits for the blockchain nodes ({missing.Detail})",
+                HindranceReason = ReasonKind.ChainUnavailable,
             }
             : payment;
 

@@ -32,22 +32,19 @@ internal static class TotalText
         if (lacking.Count == 0)
             return refusal;
         var (view, amount) = lacking.MaxBy(need => need.View.FreeAt(need.Amount) ?? DateTimeOffset.MaxValue);
-        var total =
-            $"{(view.Limit.IsOnFees ? "fee-total" : "total")} {Amount(view, view.Limit.Most)} in {RuleSpan.Name(view.Limit.Window)}";
-        var stricter = amount <= view.Limit.Most && WhyStricter(view) is { } why ? $" ({why})" : "";
-        return LimitAdvice.Add(
-            refusal,
-            $"{Amount(view, amount)} of the {total}, of which {Amount(view, view.AvailableAt(view.Now))} can be paid now{stricter}; {WayOut(view, amount)}"
+        var freeAt = view.FreeAt(amount);
+        var fitsLimit = amount <= view.Limit.Most;
+        var total = new TotalShortage(
+            Unit: view.Limit.Symbol,
+            Needed: Number(view, amount),
+            Available: Number(view, view.AvailableAt(view.Now)),
+            Limit: Number(view, view.Limit.Most),
+            Period: RuleSpan.Name(view.Limit.Window),
+            OnFees: view.Limit.IsOnFees,
+            NeedsAllHolders: freeAt is null && fitsLimit && view.Silent.Count > 0,
+            Note: fitsLimit ? WhyStricter(view) : null
         );
-    }
-
-    private static string WayOut(TotalView view, UInt256 amount)
-    {
-        if (view.FreeAt(amount) is { } time)
-            return LimitAdvice.WaitUntil(time);
-        return amount <= view.Limit.Most && view.Silent.Count > 0
-            ? "bring all holders back, or pay less at once"
-            : "waiting doesn't help: pay less at once, or raise the total";
+        return LimitAdvice.Add(refusal, total, freeAt);
     }
 
     private static string? WhyStricter(TotalView view)
@@ -80,8 +77,6 @@ internal static class TotalText
     }
 
     private static BigInteger Wide(UInt256 amount) => new(amount.ToMinimalBigEndian(), isUnsigned: true, isBigEndian: true);
-
-    private static string Amount(TotalView view, UInt256 amount) => $"{Number(view, amount)} {view.Limit.Symbol}";
 
     private static string Number(TotalView view, UInt256 amount) =>
         WrittenAmount.Format(amount, view.Rules.DecimalsOf(view.Limit.Symbol)!.Value);

@@ -48,13 +48,13 @@ internal sealed class CallerCheck(KnownAuthorities authorities, CertificateSight
         if (presented is null)
             return Unauthenticated("a client certificate is needed");
         if (!Parse(presented).Is(out var certificate, out var refusal))
-            return Unauthenticated(refusal.ToString());
+            return Unauthenticated(refusal);
         if (certificate.Role != CertificateRole.Relay && !MayCall(certificate.Role, isOpenToAdmins))
             return Refused(
                 $"{certificate.Identity} has the role {certificate.Role.Name()}: callers have a client's or a Trust operator's certificate"
             );
         if (!authorities.Verify(certificate, certificate.Role, time.GetUtcNow(), overdue).Is(out _, out refusal))
-            return Unauthenticated(refusal.ToString());
+            return Unauthenticated(refusal);
 
         sightings.Note(certificate, time.GetUtcNow());
         return certificate.Role == CertificateRole.Relay
@@ -89,6 +89,12 @@ internal sealed class CallerCheck(KnownAuthorities authorities, CertificateSight
     private Outcome<RoleCertificate> Parse(X509Certificate2 presented) => _cache.Parse(presented.RawDataMemory.Span);
 
     private static Refusal Unauthenticated(string why) => new(RefusalCode.CallerUnauthenticated, why);
+
+    private static Refusal Unauthenticated(Refusal cause) =>
+        Unauthenticated(cause.ToString()) with
+        {
+            Reason = new(ReasonKind.CertificateRefused) { Cause = cause.Code.Name() },
+        };
 
     private static Refusal Refused(string why) => new(RefusalCode.CallerRefused, why);
 }

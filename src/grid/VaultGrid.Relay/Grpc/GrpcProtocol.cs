@@ -2,6 +2,7 @@ using System.Buffers;
 using System.Buffers.Binary;
 using System.Globalization;
 using System.Text;
+using System.Text.Json;
 using Google.Protobuf;
 using Microsoft.AspNetCore.Http.Features;
 
@@ -14,6 +15,7 @@ namespace VaultGrid.Relay;
 internal static class GrpcProtocol
 {
     public const string CodeTrailer = "vaultgrid-code";
+    public const string ReasonTrailer = "vaultgrid-reason";
 
     private const string MediaType = "application/grpc";
     private const string StatusTrailer = "grpc-status";
@@ -24,6 +26,7 @@ internal static class GrpcProtocol
 
     // Clients drop trailers of more than 8 KiB, and the refusal's code with them.
     private const int DetailMax = 4096;
+    private const int ReasonMax = 2048;
 
     public static bool IsCall(HttpRequest request) =>
         request.ContentType is MediaType or $"{MediaType}+proto" && HttpProtocol.IsHttp2(request.Protocol);
@@ -82,8 +85,18 @@ internal static class GrpcProtocol
         trailers["grpc-message"] = PercentEncode(refusal.Detail);
         trailers["grpc-accept-encoding"] = "identity";
         trailers[CodeTrailer] = refusal.Code.Name();
+        if (refusal.Reason is { } reason)
+            trailers[ReasonTrailer] = JsonOf(reason);
         if (retryAfter is { } pause)
             trailers["grpc-retry-pushback-ms"] = ((long)pause.TotalMilliseconds).ToString(CultureInfo.InvariantCulture);
+    }
+
+    // The serializer escapes all that isn't printable ASCII, so the JSON is a valid header value. Oversized facts are left out.
+    private static string JsonOf(RefusalReason reason)
+    {
+        var type = VaultGridJson.Answers.RefusalReason;
+        var json = JsonSerializer.Serialize(reason, type);
+        return json.Length <= ReasonMax ? json : JsonSerializer.Serialize(new RefusalReason(reason.Name, reason.Remedy), type);
     }
 
     // The prefix announces the size, so nobody has to wait for a message that is too large.

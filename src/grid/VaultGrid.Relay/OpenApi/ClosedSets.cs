@@ -15,6 +15,7 @@ internal static class ClosedSets
     private static readonly Dictionary<(Type Owner, string Member), IEnumerable<string>> Listed = new()
     {
         [(typeof(ProblemDetails), "code")] = Enum.GetValues<RefusalCode>().Select(RefusalCodes.Name).Order(StringComparer.Ordinal),
+        [(typeof(RefusalReason), "remedy")] = ConstantsOf(typeof(Remedies)),
         [(typeof(GridEvent), "type")] = EventTypes.All.Append(EventTypes.WebhookTest),
         [(typeof(PayoutStatus), "state")] = ConstantsOf(typeof(PaymentStates)),
         [(typeof(ScreeningSummary), "state")] = ConstantsOf(typeof(ScreeningStates)),

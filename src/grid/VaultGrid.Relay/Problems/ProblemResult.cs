@@ -40,14 +40,7 @@ internal sealed class ProblemResult(Refusal refusal, TimeSpan? retryAfter = null
         if (Pause is { } pause)
             response.Headers.RetryAfter = pause.TotalSeconds.ToString(CultureInfo.InvariantCulture);
 
-        var name = refusal.Code.Name();
-        var details = new ProblemDetails(
-            ProblemDetails.TypePrefix + name,
-            ReasonPhrases.GetReasonPhrase(Status),
-            Status,
-            refusal.Detail,
-            name
-        );
+        var details = ProblemDetails.Of(refusal, Status, ReasonPhrases.GetReasonPhrase(Status));
         await response.Body.WriteAsync(
             JsonSerializer.SerializeToUtf8Bytes(details, VaultGridJson.Answers.ProblemDetails),
             http.RequestAborted

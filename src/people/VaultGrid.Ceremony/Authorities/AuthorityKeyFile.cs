@@ -32,7 +32,11 @@ public static class AuthorityKeyFile
     {
         var reference = Path.Combine(folder, Reference);
         if (!File.Exists(reference))
-            return SigningKeyFile.Read(Path.Combine(folder, Pem), passphrase);
+        {
+            var key = SigningKeyFile.Read(Path.Combine(folder, Pem), passphrase);
+            return key.Refusal is { Code: RefusalCode.ResourceUnknown } missing ? missing with { Reason = ReasonKind.CaKeyMissing } : key;
+        }
+
         return Pkcs11Uri.Parse(File.ReadAllText(reference).Trim()).Is(out var uri, out var refusal)
             ? SigningKey.OnToken(uri, askForPin)
             : refusal with

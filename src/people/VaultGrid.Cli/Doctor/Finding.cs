@@ -39,7 +39,7 @@ internal sealed record Finding(Verdict Verdict, string Subject, string Cause, st
                 "upgrade silos, relays and enclaves, in that order (docs/operate/upgrade.md)"
             ),
             RefusalCode.EnclaveDetached => Unchecked(subject, "no answer", "start the enclave, and the silo that it is attached to"),
-            _ => Unchecked(subject, problem.Detail, Hints.For(problem.Code, problem.Detail) ?? "try again"),
+            _ => Unchecked(subject, problem.Detail, Hints.For(problem) ?? "try again"),
         };
 
     /// <summary>What a node last reported says nothing of it now.</summary>

@@ -87,7 +87,7 @@ internal sealed class SiteCalls(Invocation run)
             catch (CommandEndedException ended)
             {
                 if (RefusalCodes.TryParse(ended.Code, out var code))
-                    return new Refusal(code, ended.Message);
+                    return ended.Refusal ?? new Refusal(code, ended.Message);
                 other = ended;
                 return new Refusal(RefusalCode.InputMalformed, ended.Message);
             }

@@ -65,6 +65,9 @@ internal static class SharedKeyLookup
     public static CommandEndedException Ambiguous(KeyReference.Named named, IEnumerable<KeyReference> choices) =>
         CommandEndedException.Refused(
             new Refusal(RefusalCode.InputMalformed, $"several keys are named '{named}': give one of {string.Join(", ", choices)}")
+            {
+                Reason = ReasonKind.AmbiguousKeyName,
+            }
         );
 
     // All that commands rely on. History, times and the states of shares are each site's own view.

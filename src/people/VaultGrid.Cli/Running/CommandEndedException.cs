@@ -13,20 +13,20 @@ internal sealed class CommandEndedException(ExitCode exit, string code, string d
 
     public string? Hint { get; } = hint;
 
+    /// <summary>The refusal that ended the command, with its reason; null for errors of the command line itself.</summary>
+    public Refusal? Refusal { get; private init; }
+
     public static CommandEndedException Usage(string detail, string? hint = null) => new(ExitCode.Usage, "usage", detail, hint);
 
     public static CommandEndedException Unverified(string why) => Refused(RefusalCode.GridUnverified.Name(), $"not verified: {why}");
 
-    public static CommandEndedException Refused(Refusal refusal) => Refused(refusal.Code.Name(), refusal.Detail);
+    public static CommandEndedException Refused(Refusal refusal)
+    {
+        var isUnreachable = refusal.Code is RefusalCode.GridUnavailable or RefusalCode.ChainUnavailable or RefusalCode.DpkUnreachable;
+        var exit = isUnreachable ? ExitCode.Unreachable : ExitCode.Refused;
+        return new(exit, refusal.Code.Name(), refusal.Detail, Hints.For(refusal)) { Refusal = refusal };
+    }
 
     public static CommandEndedException Refused(string code, string detail) =>
-        new(
-            RefusalCodes.TryParse(code, out var known)
-            && known is RefusalCode.GridUnavailable or RefusalCode.ChainUnavailable or RefusalCode.DpkUnreachable
-                ? ExitCode.Unreachable
-                : ExitCode.Refused,
-            code,
-            detail,
-            Hints.For(code, detail)
-        );
+        RefusalCodes.TryParse(code, out var known) ? Refused(new Refusal(known, detail)) : new(ExitCode.Refused, code, detail);
 }

@@ -1,55 +1,44 @@
+using VaultGrid.Client;
+
 namespace VaultGrid.Cli.Running;
 
-/// <summary>What a person can do about a refusal, by its code.</summary>
+/// <summary>What a person can do about a refusal, by its reason or else its code.</summary>
 internal static class Hints
 {
     public static string? For(string code) => RefusalCodes.TryParse(code, out var known) ? For(known) : null;
 
-    /// <summary>
-    /// A relay that turns a certificate away begins the detail with the code of the cause, and the way out depends on that. An ambiguous
-    /// name has no code of its own, and its detail says what to do.
-    /// </summary>
-    public static string? For(string code, string detail)
-    {
-        if (detail.StartsWith("several keys are named", StringComparison.Ordinal))
-            return "'vaultgrid key list' shows which is which";
-        if (code == RefusalCode.CallerUnauthenticated.Name() && RefusalCodes.TryParse(detail.Split(':')[0], out var cause))
-            return For(cause, detail);
-        return RefusalCodes.TryParse(code, out var known) ? For(known, detail) : null;
-    }
+    public static string? For(Problem problem) => problem.ToRefusal() is { } refusal ? For(refusal) : null;
 
-    // Causes that share a code with others, and have a way out of their own.
-    private static string? For(RefusalCode code, string detail)
+    public static string? For(Refusal refusal)
     {
-        return code switch
+        // When a relay refuses a certificate, the way out depends on what is wrong with the certificate.
+        if (refusal.Reason?.Cause is { } name && RefusalCodes.TryParse(name, out var cause))
+            refusal = new Refusal(cause, refusal.Detail);
+
+        var byCode = For(refusal.Code);
+        if (refusal.Code == RefusalCode.CertificateRevoked)
+            return $"{byCode}; if a CA was replaced, the key stays, and its new certificate comes from 'vaultgrid ca rotate --out' or 'vaultgrid ca renew'";
+        if (refusal.IsFromHomeSite)
+            return $"--grid with another site's address asks that one; otherwise {byCode}";
+        return refusal.Reason?.Kind switch
         {
-            RefusalCode.CertificateRevoked =>
-                $"{For(code)}; if a CA was replaced, the key stays, and its new certificate comes from 'vaultgrid ca rotate --out' or 'vaultgrid ca renew'",
-            RefusalCode.CertificateUntrusted when Says(" to the pinned root") => $"{For(code)}; if a CA was rotated, get the newest bundle",
-            RefusalCode.ResourceUnknown when Says("there is no key file") && Says("/key.pem") =>
-                $"if this CA's key is in the safe, fetch it for this command; if another site or officer has it, 'vaultgrid ca refresh-lists --only' names your own CAs; otherwise {For(code)}",
-            RefusalCode.GridUnavailable or RefusalCode.RequestUnknown when Says("(at the home site, ") =>
-                $"--grid with another site's address asks that one; otherwise {For(code)}",
-            RefusalCode.PolicyRules when Model.Rules.LimitAdvice.IsIn(detail) =>
-                "'vaultgrid key limits KEY' shows what is left of each total",
-            RefusalCode.GridUnavailable when Says("wallet adopt") => "don't refund the order; docs/build/payments.md says how to go on",
-            RefusalCode.GridUnavailable when Says("the wallet stands still") || Says("ledger") =>
+            ReasonKind.AmbiguousKeyName => "'vaultgrid key list' shows which is which",
+            ReasonKind.NoCertificatePath => $"{byCode}; if a CA was rotated, get the newest bundle",
+            ReasonKind.CaKeyMissing =>
+                $"if this CA's key is in the safe, fetch it for this command; if another site or officer has it, 'vaultgrid ca refresh-lists --only' names your own CAs; otherwise {byCode}",
+            ReasonKind.TotalExhausted or ReasonKind.TotalTooSmall => "'vaultgrid key limits KEY' shows what is left of each total",
+            ReasonKind.PossiblyPaid => "don't refund the order; docs/build/payments.md says how to go on",
+            ReasonKind.LedgerWithoutMajority or ReasonKind.LedgerCatchingUp or ReasonKind.LedgerOvertaken =>
                 "'vaultgrid wallet status' shows which accounts wait, and docs/operate/recovery.md what to do",
-            RefusalCode.ClusterUnknown or RefusalCode.EnclaveDetached when Says("ask that site") => "give that site's address with --grid",
-            RefusalCode.StateStale when Says("site '") && Says("Admin CA") =>
-                "that site must publish the newest bundle: 'vaultgrid ca bundle FILE --publish'",
-            RefusalCode.GridUnverified when Says("the administrators' policy") && Says("doesn't descend from the pinned") =>
-                $"check that 'vaultgrid pins new' was given this cluster's own admins.json; if it was, {For(code)}",
-            RefusalCode.SessionMismatch when Says("holders state it now") =>
-                $"check that this machine's clock is within 10 minutes of the holders', then {For(code)}",
-            RefusalCode.StateConflict when Says("the backup is of another version") =>
-                "a refresh or a resharing outdates the backups of shares: run 'vaultgrid key backup' again",
-            RefusalCode.InputMalformed when Says("nothing is cleared on ") =>
+            ReasonKind.OtherSite => "give that site's address with --grid",
+            ReasonKind.SiteRevocationsStale => "that site must publish the newest bundle: 'vaultgrid ca bundle FILE --publish'",
+            ReasonKind.AdminsNotPinned => $"check that 'vaultgrid pins new' was given this cluster's own admins.json; if it was, {byCode}",
+            ReasonKind.TooFewStatements => $"check that this machine's clock is within 10 minutes of the holders', then {byCode}",
+            ReasonKind.BackupOutdated => "a refresh or a resharing outdates the backups of shares: run 'vaultgrid key backup' again",
+            ReasonKind.SanctionsListUnfit =>
                 "'vaultgrid screener --check --list FILE' tries a list; docs/build/screening.md says which lists are fit",
-            _ => For(code),
+            _ => byCode,
         };
-
-        bool Says(string words) => detail.Contains(words, StringComparison.Ordinal);
     }
 
     private static string? For(RefusalCode code) =>

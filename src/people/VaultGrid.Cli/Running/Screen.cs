@@ -2,6 +2,7 @@ using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Spectre.Console;
+using VaultGrid.Client.Json;
 
 namespace VaultGrid.Cli.Running;
 
@@ -77,6 +78,8 @@ internal sealed class Screen(TextWriter output, TextWriter error, bool json, boo
         if (!Json)
             return;
         var problem = new JsonObject { ["code"] = ended.Code, ["detail"] = detail };
+        if (ended.Refusal?.Reason is { } reason)
+            problem["reason"] = JsonSerializer.SerializeToNode(reason, VaultGridJson.Answers.RefusalReason);
         if (hint is not null)
             problem["hint"] = hint;
         output.WriteLine(new JsonObject { ["error"] = problem }.ToJsonString(Indented));

@@ -1,6 +1,5 @@
 using System.Security.Cryptography;
 using VaultGrid.Client;
-using VaultGrid.Model.Rules;
 
 namespace VaultGrid.Cli.Wallets;
 
@@ -87,7 +86,7 @@ internal sealed class WalletSendCommand : LeafCommand
         if (!_following.IsOwnCall(run))
         {
             var built = await run.Grid.Wallet.PreviewAsync(account, order, run.Cancellation).OrEnd();
-            return LimitAdvice.ForetoldBy(built.Detail) is { } shortage ? shortage : built;
+            return built.ExpectedRefusal() is { } shortage ? shortage : built;
         }
 
         var payer = await OwnCallPayer.OpenAsync(run.Grid, run.Identity, account, run.Cancellation).OrEnd();

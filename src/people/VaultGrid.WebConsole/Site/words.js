@@ -4,5 +4,21 @@ export const phaseOf = ({ phase }) => (phase === 'held' ? 'suspended' : phase);
 
 export const shareStateOf = ({ state }) => ({ held: 'has its share', missing: 'lacks its share' })[state] ?? state;
 
-/** What a payment waits for, or why it ended. The pattern fits only the wallet's own sentence, and no reason that a person gave. */
-export const detailOf = ({ detail }) => detail?.replace(/^(waits for .+, which has nonce \d+ and is) held up$/, '$1 stuck');
+/** What a payment waits for, or why it ended. The wallet calls a signed payment before it "held up". */
+export function detailOf({ detail, reason, blockedBy }) {
+  if (reason?.name !== 'earlier-payment' || blockedBy) return detail;
+  const earlier = reason.payment ? `payment ${reason.payment}` : 'a payment of another account of this address';
+  return `waits for ${earlier}, which has nonce ${reason.nonce} and is stuck`;
+}
+
+/** What a payment lacks of a total, and the way out. */
+export function shortageOf({ total, until }) {
+  const { unit, needed, available, limit, period, onFees, note } = total;
+  const lack = `this takes ${needed} ${unit} of the ${onFees ? 'fee-total' : 'total'} ${limit} ${unit} in ${period}`;
+  return `${lack}, of which ${available} ${unit} can be paid now${note ? ` (${note})` : ''}; ${wayOutOf(total, until)}`;
+}
+
+function wayOutOf({ needsAllHolders }, until) {
+  if (until) return `waiting helps: enough is free at ${new Date(until).toISOString().slice(0, 19)}Z`;
+  return needsAllHolders ? 'bring all holders back, or pay less at once' : "waiting doesn't help: pay less at once, or raise the total";
+}

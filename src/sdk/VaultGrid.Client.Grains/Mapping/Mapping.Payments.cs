@@ -21,6 +21,7 @@ internal static partial class Mapping
         ToStatus(
             payment,
             detail: DetailOf(payment),
+            reason: payment.WaitReason(),
             amount: Whole(payment.Amount, payment.Asset),
             fee: payment.Receipt is { } paid ? Whole(paid.Fee, payment.Coin) : null,
             feeCeiling: Whole(payment.Versions[^1].FeeCeiling, payment.Coin),
@@ -53,6 +54,7 @@ internal static partial class Mapping
     private static partial PaymentStatus ToStatus(
         Payment payment,
         string? detail,
+        RefusalReason? reason,
         string amount,
         string? fee,
         string feeCeiling,

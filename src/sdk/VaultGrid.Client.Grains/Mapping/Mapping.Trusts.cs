@@ -52,7 +52,7 @@ internal static partial class Mapping
         var outcome = await asked.ConfigureAwait(false);
         if (outcome.Refusal is not { } refusal)
             return new DocumentVerdict(Counts: true);
-        return refusal.Code.IsRetriable() ? refusal : new DocumentVerdict(Counts: false, new Problem(refusal.Code.Name(), refusal.Detail));
+        return refusal.Code.IsRetriable() ? refusal : new DocumentVerdict(Counts: false, Problem.Of(refusal));
     }
 
     public static WrapKeyKind? WrapKeyKindOf(string name) =>

@@ -19,4 +19,7 @@ internal static partial class Mapping
     private static ReadOnlyMemory<byte> EmptyIfNull(ReadOnlyMemory<byte>? bytes) => bytes ?? default;
 
     private static IReadOnlyList<NodeId>? NodesOrNull(ImmutableArray<NodeId> nodes) => nodes.IsDefaultOrEmpty ? null : [.. nodes];
+
+    [UserMapping]
+    private static Problem ProblemOf(Refused refused) => new(refused.Code, refused.Detail) { Reason = refused.ToRefusal().Reason };
 }

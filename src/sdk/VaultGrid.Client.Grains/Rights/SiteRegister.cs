@@ -37,7 +37,7 @@ internal sealed class SiteRegister(IGrainFactory grains, TimeProvider time)
             return refusal;
         if (list.Sites.FirstOrDefault(site => site.Clusters.Any(own => own.Number == cluster)) is not { } owner)
             return refusal;
-        return refusal with { Detail = refusal.Detail.Replace("another site", $"site '{owner.Name}'", StringComparison.Ordinal) };
+        return refusal with { Detail = $"cluster {cluster} belongs to site '{owner.Name}': ask that site" };
     }
 
     private sealed record Copy(SiteList List, long Asked);

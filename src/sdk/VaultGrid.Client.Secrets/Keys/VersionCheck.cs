@@ -34,7 +34,10 @@ internal static class VersionCheck
         var few = $"{devices.Count} holders state it now, and {f + 1} must";
         return devices.Count + behind == statements.Count
             ? new Refusal(RefusalCode.GridUnavailable, $"the key's version can't be verified yet: {few}")
-            : Proves(few);
+            : Proves(few) with
+            {
+                Reason = ReasonKind.TooFewStatements,
+            };
     }
 
     // Holders that say now, under a certificate that counts, that this is their version.

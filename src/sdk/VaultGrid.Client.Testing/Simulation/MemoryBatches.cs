@@ -64,7 +64,7 @@ internal sealed class MemoryBatches(MemoryAccount account)
         foreach (var payout in order.Payouts)
         {
             if (!Draft(batch, payout).Is(out var payment, out var refusal))
-                return refusal with { Detail = $"payout '{payout.Id}': {refusal.Detail}" };
+                return refusal.ForPayout(payout.Id);
             payment.Status = payment.Status with { Batch = order.Id };
             batch.Payouts.Add(payment);
         }
@@ -121,6 +121,7 @@ internal sealed class MemoryBatches(MemoryAccount account)
                 Id = payout.Id,
                 State = payout.State,
                 Detail = payout.Detail,
+                Reason = payout.Reason,
                 To = payout.To,
                 Amount = payout.Amount,
                 Asset = payout.Asset,

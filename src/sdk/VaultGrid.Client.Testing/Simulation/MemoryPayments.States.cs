@@ -29,7 +29,7 @@ internal sealed partial class MemoryPayments
         {
             var (transfer, fee) = (payment.Transfer, payment.Reading.Fee);
             payment.Status = payment.Status with { Block = chain.Head, Fee = EtherAmount.ToEther(fee) };
-            Move(payment, Included, "waits until its block is final");
+            Move(payment, Included, "waits until its block is final", ReasonKind.InProgress);
             chain.Debit(account.Address, MemoryChain.Coin, fee);
             if (payment.Cancels || payment.Reverts)
                 continue;
@@ -61,7 +61,7 @@ internal sealed partial class MemoryPayments
     {
         var hash = MemoryChain.NewHash();
         payment.Status = payment.Status with { Hash = hash, Transactions = [payment.Status.Transactions[0] with { Hash = hash }] };
-        Move(payment, Signed, "waits for an earlier payment");
+        Move(payment, Signed, "waits for an earlier payment", ReasonKind.EarlierPayment);
         SendInOrder();
     }
 
@@ -79,7 +79,7 @@ internal sealed partial class MemoryPayments
             return Refusals.Conflict($"a payment that is {status.State} can't be replaced");
         var next = status.Transactions[^1] with { Cancels = cancels, Hash = MemoryChain.NewHash() };
         payment.Status = status with { Hash = next.Hash, Transactions = [.. status.Transactions, next] };
-        Move(payment, Signed, "waits for an earlier payment");
+        Move(payment, Signed, "waits for an earlier payment", ReasonKind.EarlierPayment);
         SendInOrder();
         return payment.Status;
     }
@@ -101,7 +101,7 @@ internal sealed partial class MemoryPayments
                 return;
             }
 
-            Move(payment, Sent, "waits for a block");
+            Move(payment, Sent, "waits for a block", ReasonKind.InProgress);
             sent.Add(next);
         }
     }
@@ -137,10 +137,18 @@ internal sealed partial class MemoryPayments
     private MemoryPayment? UnsignedAt(long nonce) =>
         _all.Find(payment => payment.Status.State == Unsigned && payment.Status.Nonce == nonce);
 
-    private void Move(MemoryPayment payment, string state, string? detail)
+    private void Move(MemoryPayment payment, string state, string? detail, RefusalReason? reason = null)
     {
         var unsigned = state == Unsigned ? payment.Status.Unsigned : null;
-        payment.Status = payment.Status with { State = state, Detail = detail, Unsigned = unsigned, BlockedBy = null, Changed = Now };
+        payment.Status = payment.Status with
+        {
+            State = state,
+            Detail = detail,
+            Reason = reason,
+            Unsigned = unsigned,
+            BlockedBy = null,
+            Changed = Now,
+        };
         var type = payment.Status.IdIsFree is true ? EventTypes.PaymentFreed : $"payment.{state}";
         account.Wallet.Feed.Add(type, account.Name, new EventData { Payment = payment.Status with { Unsigned = null } });
     }

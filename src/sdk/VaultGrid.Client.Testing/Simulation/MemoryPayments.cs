@@ -138,7 +138,10 @@ internal sealed partial class MemoryPayments(MemoryAccount account)
             _all.Remove(freed);
         _all.Add(_byId[payment.Status.Id] = payment);
         payment.Status = payment.Status with { RequestId = request };
-        Move(payment, Unsigned, request is null ? "waits for the caller's signature" : "waits for approvals");
+        if (request is null)
+            Move(payment, Unsigned, "waits for the caller's signature", ReasonKind.CallerSignature);
+        else
+            Move(payment, Unsigned, "waits for approvals", ReasonKind.ApprovalsMissing);
         return payment;
     }
 

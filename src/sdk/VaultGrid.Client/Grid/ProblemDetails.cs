@@ -5,7 +5,7 @@ namespace VaultGrid.Client;
 /// <param name="Title">The HTTP status in words.</param>
 /// <param name="Status">The HTTP status.</param>
 /// <param name="Detail">What was wrong, where, and what to do.</param>
-/// <param name="Code">The stable code, such as <c>approval.quorum</c>: the one member to decide by.</param>
+/// <param name="Code">The stable code, such as <c>approval.quorum</c>. Decide by the code and the reason.</param>
 public sealed record ProblemDetails(string Type, string Title, int Status, string Detail, string Code)
 {
     /// <summary>The media type.</summary>
@@ -13,4 +13,15 @@ public sealed record ProblemDetails(string Type, string Title, int Status, strin
 
     /// <summary>What <see cref="Type"/> starts with.</summary>
     public const string TypePrefix = "urn:vaultgrid:problem:";
+
+    /// <summary>Why, for programs: tells apart the causes that share a code. Left out where the code says all.</summary>
+    public RefusalReason? Reason { get; init; }
+
+    /// <summary>Writes a refusal under an HTTP status and that status's title.</summary>
+    public static ProblemDetails Of(Refusal refusal, int status, string title)
+    {
+        ArgumentNullException.ThrowIfNull(refusal);
+        var code = refusal.Code.Name();
+        return new(TypePrefix + code, title, status, refusal.Detail, code) { Reason = refusal.Reason };
+    }
 }

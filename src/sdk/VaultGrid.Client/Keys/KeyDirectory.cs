@@ -129,7 +129,10 @@ public sealed class KeyDirectory
         if (found.Count == 0)
             return hidden ?? new Refusal(RefusalCode.KeyUnknown, $"there is no key '{reference}' in use{Omitted()}");
         var choices = string.Join(", ", found.Select(each => each.Description.Reference));
-        return new Refusal(RefusalCode.InputMalformed, $"several keys are named '{reference}': give one of {choices}");
+        return new Refusal(RefusalCode.InputMalformed, $"several keys are named '{reference}': give one of {choices}")
+        {
+            Reason = ReasonKind.AmbiguousKeyName,
+        };
     }
 
     /// <summary>Opens a key by the text of a reference (<see cref="KeyReference.Parse"/>).</summary>

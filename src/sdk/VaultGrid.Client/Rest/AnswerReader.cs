@@ -43,8 +43,8 @@ internal static class AnswerReader
                 if (JsonSerializer.Deserialize(body, VaultGridJson.Answers.ProblemDetails) is { } problem)
                 {
                     return RefusalCodes.TryParse(problem.Code, out var code)
-                        ? new Refusal(code, problem.Detail)
-                        : new Refusal(OfStatus(response.StatusCode), $"{problem.Code}: {problem.Detail}");
+                        ? new Refusal(code, problem.Detail) { Reason = problem.Reason }
+                        : new Refusal(OfStatus(response.StatusCode), $"{problem.Code}: {problem.Detail}") { Reason = problem.Reason };
                 }
             }
             catch (JsonException)

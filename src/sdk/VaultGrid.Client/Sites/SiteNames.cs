@@ -37,7 +37,10 @@ public static class SiteNames
             [] => (KeyReference)named,
             [var key] => (KeyReference)new KeyReference.Shared(key),
             var keys => (Outcome<KeyReference>)
-                new Refusal(RefusalCode.InputMalformed, $"several keys are named '{named}': give one of {string.Join(", ", keys)}"),
+                new Refusal(RefusalCode.InputMalformed, $"several keys are named '{named}': give one of {string.Join(", ", keys)}")
+                {
+                    Reason = ReasonKind.AmbiguousKeyName,
+                },
         };
 
         async Task<Outcome<List<Hash256>>> ListAsync(CancellationToken cancel)

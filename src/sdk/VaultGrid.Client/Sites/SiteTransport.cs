@@ -52,6 +52,10 @@ internal sealed record SiteTransport(GridSites Sites, RestTransport Home, IReadO
         var outcome = await call.ConfigureAwait(false);
         if (outcome.Refusal is not { Code: RefusalCode.GridUnavailable or RefusalCode.RequestUnknown } refusal)
             return outcome;
-        return refusal with { Detail = $"{refusal.Detail} (at the home site, {Sites.Standings[GridSites.Home].Address.Authority})" };
+        return refusal with
+        {
+            Detail = $"{refusal.Detail} (at the home site, {Sites.Standings[GridSites.Home].Address.Authority})",
+            IsFromHomeSite = true,
+        };
     }
 }

@@ -102,9 +102,11 @@ internal sealed class RecordChains
     {
         var chain = Ancestry(inForce, _policies, policy => policy.Predecessor).SkipWhile(policy => policy.Hash() != pinned).ToList();
         if (chain.Count == 0)
-            return Unverified.Because(
-                $"the administrators' policy {inForce} of cluster {Cluster} doesn't descend from the pinned {pinned}"
-            );
+        {
+            var why = $"the administrators' policy {inForce} of cluster {Cluster} doesn't descend from the pinned {pinned}";
+            return Unverified.Because(why) with { Reason = ReasonKind.AdminsNotPinned };
+        }
+
         foreach (var (before, next) in chain.Zip(chain.Skip(1)))
         {
             var hash = next.Hash();

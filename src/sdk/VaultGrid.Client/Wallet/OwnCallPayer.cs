@@ -99,7 +99,7 @@ public sealed class OwnCallPayer
             || !PaymentCheck.Check(_account, payment, order, Tokens).Is(out var asked, out refusal)
         )
             return refusal;
-        if (LimitAdvice.ForetoldBy(payment.Detail) is { } shortage)
+        if (payment.ExpectedRefusal() is { } shortage)
             return shortage;
 
         // Payees and prices change while a payer lives. A preview grants nothing, so the grid's word will do.
@@ -166,16 +166,10 @@ public sealed class OwnCallPayer
     )
     {
         var signed = await SignAsync(from, payment, order, payeePath, cancellationToken).ConfigureAwait(false);
-        if (
-            signed.Refusal?.Code
-                is RefusalCode.PolicyRules
-                    or RefusalCode.KeyFrozen
-                    or RefusalCode.ScreeningRefused
-                    or RefusalCode.ScreeningHeld
-                    or RefusalCode.CallDenied
-                    or RefusalCode.WalletSignature
-            && payment is { RequestId: null, State: PaymentStates.Unsigned }
-        )
+
+        // A freeze can last for days, so a frozen payment doesn't keep its nonce either.
+        var isRefused = signed.Refusal is { Hold: SigningHold.Blocked or SigningHold.Final } or { Reason.Kind: ReasonKind.Frozen };
+        if (isRefused && payment is { RequestId: null, State: PaymentStates.Unsigned })
             _ = await _grid
                 .Wallet.CancelAsync(from.Name, payment.Id, new ReplacementOrder { FreeId = true }, cancellationToken)
                 .ConfigureAwait(false);

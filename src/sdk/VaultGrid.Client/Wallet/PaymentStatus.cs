@@ -1,3 +1,5 @@
+using VaultGrid.Model.Rules;
+
 namespace VaultGrid.Client;
 
 /// <summary>A payment and where it stands. Amounts and fees are decimal texts in whole units.</summary>
@@ -17,6 +19,9 @@ public sealed record PaymentStatus
 
     /// <summary>What it waits for, or why it ended unpaid, for people.</summary>
     public string? Detail { get; init; }
+
+    /// <summary>Why it waits, for programs; left out once it has ended.</summary>
+    public RefusalReason? Reason { get; init; }
 
     /// <summary>The chain.</summary>
     public required string Chain { get; init; }
@@ -115,6 +120,10 @@ public sealed record PaymentStatus
 
     /// <summary>Its earlier ends, whose final blocks the chain has lost. Oldest first.</summary>
     public IReadOnlyList<LostPaymentEnd>? LostEnds { get; init; }
+
+    /// <summary>For a preview: the refusal that a short total would give the payment now; null if no total is short.</summary>
+    public Refusal? ExpectedRefusal() =>
+        LimitAdvice.Restate("the key's rules do not permit this now", Reason ?? SentenceReader.ReadTotal(Detail));
 }
 
 /// <summary>Tokens that left the account or came to it, by their contract's events.</summary>

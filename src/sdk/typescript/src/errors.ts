@@ -1,3 +1,5 @@
+import type { RefusalReason } from './api.js';
+
 const passing = new Set([
     'enclave.detached',
     'enclave.busy',
@@ -18,6 +20,8 @@ export class VaultGridError extends Error {
     constructor(
         readonly code: string,
         readonly detail: string,
+        /** Why the grid refused, and what ends that. Absent where the code says all, and where the grid gave no answer. */
+        readonly reason?: RefusalReason,
     ) {
         super(`${code}: ${detail}`);
     }

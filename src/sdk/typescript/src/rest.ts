@@ -105,6 +105,6 @@ interface Attempt<T> {
 function read<T>({ status, retryAfter, body }: Answer): Attempt<T> {
     const json: unknown = JSON.parse(body);
     if (status === 200) return { value: json as T };
-    const { code = 'grid.unavailable', detail = `the server answered ${status}` } = json as Partial<ProblemDetails>;
-    return { refusal: new VaultGridError(code, detail), askedPause: (Number(retryAfter) || 0) * 1000 };
+    const { code = 'grid.unavailable', detail = `the server answered ${status}`, reason } = json as Partial<ProblemDetails>;
+    return { refusal: new VaultGridError(code, detail, reason), askedPause: (Number(retryAfter) || 0) * 1000 };
 }

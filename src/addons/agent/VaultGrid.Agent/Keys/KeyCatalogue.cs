@@ -129,7 +129,10 @@ public sealed class KeyCatalogue : IAsyncDisposable
             var several => new Refusal(
                 RefusalCode.InputMalformed,
                 $"several keys are named '{asked}': give one of {string.Join(", ", several.Select(key => key.Name))}"
-            ),
+            )
+            {
+                Reason = ReasonKind.AmbiguousKeyName,
+            },
         };
     }
 

@@ -15,14 +15,7 @@ internal sealed class RestAnswer(int status, string mediaType, byte[] json, bool
     public static RestAnswer Refusing(Refusal refusal)
     {
         var status = ProblemStatus.Of(refusal.Code);
-        var code = refusal.Code.Name();
-        var problem = new ProblemDetails(
-            ProblemDetails.TypePrefix + code,
-            ReasonPhrases.GetReasonPhrase(status),
-            status,
-            refusal.Detail,
-            code
-        );
+        var problem = ProblemDetails.Of(refusal, status, ReasonPhrases.GetReasonPhrase(status));
         return new(status, ProblemDetails.MediaType, JsonOf(problem), refusal.Code.IsRetriable());
     }
 

@@ -157,11 +157,5 @@ public sealed class ChannelHandler(
         };
 
     private static ProblemDetails Details(Refusal refusal) =>
-        new(
-            ProblemDetails.TypePrefix + refusal.Code.Name(),
-            "Service Unavailable",
-            (int)HttpStatusCode.ServiceUnavailable,
-            refusal.Detail,
-            refusal.Code.Name()
-        );
+        ProblemDetails.Of(refusal, (int)HttpStatusCode.ServiceUnavailable, "Service Unavailable");
 }

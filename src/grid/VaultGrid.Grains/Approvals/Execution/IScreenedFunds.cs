@@ -39,7 +39,7 @@ internal sealed record Spending(SignRequest Request, RequestReport Report, KeyPo
         NotYet($"the watcher has read only to block {block}: see 'vaultgrid wallet watch', and ask again");
 
     /// <summary>Refuses what can't be told now.</summary>
-    public static Refusal NotYet(string why) => new(RefusalCode.ScreeningWaits, $"{Behind} {why}");
+    public static Refusal NotYet(string why) => new(RefusalCode.ScreeningWaits, $"{Behind} {why}") { Reason = ReasonKind.DepositsUnread };
 
     /// <summary>True for the text of such a refusal.</summary>
     public static bool IsNotYet(string detail) => detail.StartsWith(Behind, StringComparison.Ordinal);

@@ -62,9 +62,8 @@ internal sealed class RequestScreening(IGrainFactory grains, ScreeningDesk scree
     // The enclave names who is lacking beside those that were brought. A refusal stands for a request that was there when it was given.
     private static Screening Narrowed(Screening all, Screening? brought, Refusal waits, RequestReport report)
     {
-        var wanted = all.Screeners.RemoveAll(name =>
-            !ScreeningRefusals.WaitsFor(waits, name) && brought?.Screeners.Contains(name) is not true
-        );
+        var awaited = waits.Reason?.Screeners ?? [];
+        var wanted = all.Screeners.RemoveAll(name => !awaited.Contains(name) && brought?.Screeners.Contains(name) is not true);
         return all with
         {
             Screeners = wanted.IsEmpty ? all.Screeners : wanted,

@@ -31,7 +31,11 @@ public sealed class OtherSites(ImmutableArray<OtherSite> all, IClusterGateways g
 
     /// <summary>Why a call about another site's cluster is refused. The relay adds the site's name for callers who may see it.</summary>
     internal static Refusal Elsewhere(RefusalCode code, ClusterId cluster) =>
-        new(code, $"cluster {cluster} belongs to another site: ask that site") { ForeignCluster = cluster.Number };
+        new(code, $"cluster {cluster} belongs to another site: ask that site")
+        {
+            Reason = ReasonKind.OtherSite,
+            ForeignCluster = cluster.Number,
+        };
 
     /// <summary>A node's enclave, here or at another site.</summary>
     public IEnclavePort Enclave(IGrainFactory grains, NodeId node)

@@ -8,7 +8,8 @@ namespace VaultGrid.Silo.Engine.State;
 /// <summary>
 /// Grain state as JSON, the same bytes on both engines. An object is <c>{"id": value}</c> by its members' <c>[Id]</c>; a value whose
 /// declared type has subclasses carries its <c>[Alias]</c> as <c>"$"</c>; members of a base class have one <c>^</c> per level before
-/// their id; dictionaries and sets are sorted. What is not understood is refused, never dropped.
+/// their id; dictionaries and sets are sorted. What is not understood is refused, except for <c>[Droppable]</c> members, which
+/// stand in an object under <c>"$"</c>.
 /// </summary>
 public sealed class GridStateSerializer : IGrainStorageSerializer
 {

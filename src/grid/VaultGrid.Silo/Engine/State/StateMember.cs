@@ -1,11 +1,12 @@
 using System.Globalization;
 using System.Reflection;
 using System.Text.Json.Serialization;
+using VaultGrid.Grains;
 
 namespace VaultGrid.Silo.Engine.State;
 
 /// <summary>A member of a stored object.</summary>
-internal sealed record StateMember(string Key, FieldInfo Field, bool OmitsNull)
+internal sealed record StateMember(string Key, FieldInfo Field, bool OmitsNull, bool IsDroppable)
 {
     /// <summary>The members with an <c>[Id]</c>, in the order of their keys, base classes last.</summary>
     /// <remarks>
@@ -29,7 +30,8 @@ internal sealed record StateMember(string Key, FieldInfo Field, bool OmitsNull)
                 declared.Select(member => new StateMember(
                     prefix + member.Id.ToString(CultureInfo.InvariantCulture),
                     member.Field,
-                    member.OmitsNull
+                    member.OmitsNull,
+                    member.IsDroppable
                 ))
             );
             prefix += "^";
@@ -38,14 +40,14 @@ internal sealed record StateMember(string Key, FieldInfo Field, bool OmitsNull)
         return members;
     }
 
-    private static IEnumerable<(uint Id, FieldInfo Field, bool OmitsNull)> OfLevel(Type level)
+    private static IEnumerable<(uint Id, FieldInfo Field, bool OmitsNull, bool IsDroppable)> OfLevel(Type level)
     {
         const BindingFlags Declared = BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly;
         foreach (var field in level.GetFields(Declared))
         {
             if (field.GetCustomAttribute<IdAttribute>(inherit: false) is { } id)
             {
-                yield return (id.Id, field, false);
+                yield return (id.Id, field, false, false);
             }
         }
 
@@ -58,7 +60,8 @@ internal sealed record StateMember(string Key, FieldInfo Field, bool OmitsNull)
                     id.Id,
                     level.GetField($"<{property.Name}>k__BackingField", Declared)
                         ?? throw new NotSupportedException($"{level}.{property.Name} has an [Id] but is no automatic property."),
-                    ignored == JsonIgnoreCondition.WhenWritingNull
+                    ignored == JsonIgnoreCondition.WhenWritingNull,
+                    property.IsDefined(typeof(DroppableAttribute))
                 );
             }
         }

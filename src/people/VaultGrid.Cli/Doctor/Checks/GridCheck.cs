@@ -9,9 +9,7 @@ internal static class GridCheck
         (site.Status.Sites ?? []).Select(Judge).Prepend(Finding.Ok("the relay", "answers this client").From(Source.Local));
 
     public static Finding Silent(Refusal refusal) =>
-        Finding
-            .Failed("the relay", refusal.Detail, Hints.For(refusal.Code.Name(), refusal.Detail) ?? "read the relay's log")
-            .From(Source.Local);
+        Finding.Failed("the relay", refusal.Detail, Hints.For(refusal) ?? "read the relay's log").From(Source.Local);
 
     private static Finding Judge(SiteStatus other) =>
         other.State switch

@@ -76,9 +76,7 @@ internal static class PinCheck
         refusal switch
         {
             null => Finding.Ok(subject, Agrees).From(Source.Verified),
-            { Code: RefusalCode.GridUnverified } => Finding
-                .Failed(subject, refusal.Detail, Hints.For(refusal.Code.Name(), refusal.Detail)!)
-                .From(Source.Verified),
+            { Code: RefusalCode.GridUnverified } => Finding.Failed(subject, refusal.Detail, Hints.For(refusal)!).From(Source.Verified),
             _ => Finding.Unchecked(subject, refusal),
         };
 

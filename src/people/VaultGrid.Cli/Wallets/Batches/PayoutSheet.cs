@@ -44,7 +44,7 @@ internal sealed partial record PayoutSheet(IReadOnlyList<(SheetRow Row, Payout P
 
     /// <summary>A refusal of the grid with the line of the payout that it names.</summary>
     public Refusal Located(Refusal refusal) =>
-        Payouts.FirstOrDefault(one => refusal.Detail.StartsWith($"payout '{one.Payout.Id}': ", StringComparison.Ordinal)).Row is { } row
+        Payouts.FirstOrDefault(one => one.Payout.Id == refusal.Reason?.Payout).Row is { } row
             ? refusal with
             {
                 Detail = $"line {row.Line}: {refusal.Detail}",

@@ -13,9 +13,6 @@ const ACCOUNTS_LOOKED_AT = 100;
 const PAYMENTS_SHOWN = 5;
 const SLOW_MS = HOUR;
 
-// What a signed payment says when nothing is wrong with it.
-const ON_ITS_WAY = ['waits to be sent', 'waits for a block'];
-
 async function lookAt(account, isFirstOfKey) {
   const [watch, payments] = await Promise.all([watchOf(account), openPaymentsOf(account)]);
   return { watch, payments, held: isFirstOfKey ? await heldDepositsOf(account) : [] };
@@ -38,7 +35,7 @@ function troubleOf(payment) {
   if (payment.state === 'unknown') return ['bad', 'may have been paid'];
   if (payment.state === 'unsigned') return null;
   if (payment.blockedBy) return ['warn', 'blocked'];
-  if (payment.detail && !ON_ITS_WAY.includes(payment.detail)) return ['warn', 'stuck'];
+  if (payment.detail && payment.reason?.name !== 'in-progress') return ['warn', 'stuck'];
   return -msUntil(payment.changed) > SLOW_MS && ['warn', ['sent ', relative(payment.changed)]];
 }
 

@@ -143,10 +143,7 @@ internal abstract class PolicyKey(GridCaller caller, PolicyKeyState opened) : Ke
     private static Outcome<SignResult> Verify(ExpectedSignature expected, RequestStatus status) =>
         status switch
         {
-            { State: not "done", Refusal: { } problem } when RefusalCodes.TryParse(problem.Code, out var code) => new Refusal(
-                code,
-                problem.Detail
-            ),
+            { State: not "done", Refusal: { } problem } when problem.ToRefusal() is { } refusal => refusal,
             { Signatures: { } parts } => expected.Verify([.. parts.Select(part => part.Signature)]),
             { Message: { } message } => expected.Verify(message.Signature),
             { Signature: { } ecdsa } => expected.Verify(new ReadOnlyMemory<byte>([.. ecdsa.R.Span, .. ecdsa.S.Span, (byte)ecdsa.V])),
@@ -166,17 +163,7 @@ internal abstract class PolicyKey(GridCaller caller, PolicyKeyState opened) : Ke
         var executed = filed.State == "done" ? filed : await Sites.AtAsync(copy.Site, ExecuteAsync).ConfigureAwait(false);
 
         // Rules don't say what they miss. They were judged before filing, so it is approvers, or room in a limit.
-        if (
-            executed.Refusal is
-            {
-                Code: RefusalCode.ApprovalQuorum
-                    or RefusalCode.PolicyWaiting
-                    or RefusalCode.PolicyRules
-                    or RefusalCode.ScreeningWaits
-                    or RefusalCode.ScreeningHeld
-                    or RefusalCode.KeyFrozen
-            } reason
-        )
+        if (executed.Refusal is { Hold: SigningHold.Approvals or SigningHold.Deferred or SigningHold.Blocked } reason)
             return Awaiting(document, filed.Approvals, reason);
         return executed.Then(status => Verify(expected, status));
 

@@ -25,7 +25,8 @@ internal sealed class ListFile(string path, ListScreeningOptions options)
         }
     }
 
-    private Refusal Unfit(string cause) => new(RefusalCode.InputMalformed, $"nothing is cleared on {path}: {cause}");
+    private Refusal Unfit(string cause) =>
+        new(RefusalCode.InputMalformed, $"nothing is cleared on {path}: {cause}") { Reason = ReasonKind.SanctionsListUnfit };
 
     private Outcome<SanctionsList> Load()
     {

@@ -24,6 +24,9 @@ public sealed class ListScreening(IEnumerable<string> paths, ListScreeningOption
 
         return lists.Exists(list => list.Content.Addresses.Count > 0)
             ? new ListsInForce(lists)
-            : new Refusal(RefusalCode.InputMalformed, "nothing is cleared on lists without any address; add OFAC's SDN list");
+            : new Refusal(RefusalCode.InputMalformed, "nothing is cleared on lists without any address; add OFAC's SDN list")
+            {
+                Reason = ReasonKind.SanctionsListUnfit,
+            };
     }
 }

@@ -60,6 +60,9 @@ public sealed record PayoutStatus
     /// <summary>What it waits for, or why it ended unpaid, for people.</summary>
     public string? Detail { get; init; }
 
+    /// <summary>Why it waits, for programs; left out once it has ended.</summary>
+    public RefusalReason? Reason { get; init; }
+
     /// <summary>Who is paid: the whole address.</summary>
     public required string To { get; init; }
 

@@ -96,15 +96,9 @@ internal static class JsonServer
         (response.ContentType, response.Headers.CacheControl) = ("application/json", "no-store");
         if (!outcome.Is(out var json, out var refusal))
         {
-            var (code, status) = (refusal.Code.Name(), StatusOf(refusal.Code));
+            var status = StatusOf(refusal.Code);
             (response.StatusCode, response.ContentType) = (status, ProblemDetails.MediaType);
-            var problem = new ProblemDetails(
-                ProblemDetails.TypePrefix + code,
-                ReasonPhrases.GetReasonPhrase(status),
-                status,
-                refusal.Detail,
-                code
-            );
+            var problem = ProblemDetails.Of(refusal, status, ReasonPhrases.GetReasonPhrase(status));
             json = JsonSerializer.SerializeToNode(problem, VaultGridJson.Answers.ProblemDetails)!.AsObject();
         }
 

@@ -1,0 +1,20 @@
+namespace VaultGrid;
+
+/// <summary>How a key's policy holds up a signature. Decides whether a request or a payment waits, or is given up.</summary>
+public enum SigningHold
+{
+    /// <summary>The refusal is none of the decisions below. After an outage, a signature may even exist.</summary>
+    None,
+
+    /// <summary>Approvals are missing. Another attempt with the same approvals is useless.</summary>
+    Approvals,
+
+    /// <summary>Nothing speaks against the transaction itself, but a delay, a screening or a freeze must end first.</summary>
+    Deferred,
+
+    /// <summary>The rules, the totals or the cleared funds don't allow the transaction now, though they may change.</summary>
+    Blocked,
+
+    /// <summary>The transaction is refused for good.</summary>
+    Final,
+}
