@@ -7,7 +7,7 @@ namespace VaultGrid.Grains.Tests.Wallets;
 public sealed class EntryValidatorTests(WalletSite site) : WalletTests(site)
 {
     [Fact]
-    public async Task A_note_is_written_only_if_the_database_still_says_the_same()
+    public async Task An_entry_is_written_only_if_the_database_still_says_the_same()
     {
         var account = await Site.OpenAsync();
         await account.SendAsync("WD-1");
@@ -30,7 +30,7 @@ public sealed class EntryValidatorTests(WalletSite site) : WalletTests(site)
         await account.CancelAsync("WD-1");
         Assert.True(await IsNotedAsync(drop));
 
-        async Task<bool> IsNotedAsync(WalletNote note) =>
-            (await Site.Site.Grains.GetGrain<IWalletAccountGrain>(account.Name).NoteAsync([note], Cancellation)).Refusal is null;
+        async Task<bool> IsNotedAsync(WalletNote entry) =>
+            (await Site.Site.Grains.GetGrain<IWalletAccountGrain>(account.Name).NoteAsync([entry], Cancellation)).Refusal is null;
     }
 }

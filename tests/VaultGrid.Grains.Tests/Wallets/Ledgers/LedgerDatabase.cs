@@ -43,13 +43,13 @@ internal sealed class LedgerDatabase : ILogHost
         Restart();
     }
 
-    /// <summary>Answers the log up to a firm note, and commits that.</summary>
-    public async Task<List<NotePlace>> TakeAsync(NotePlace firm)
+    /// <summary>Marks the log as applied up to a committed entry, saves that, and returns the log.</summary>
+    public async Task<List<NotePlace>> ApplyAsync(NotePlace committed)
     {
-        var way = await Log.Tree.WayAsync(NotePlace.Start, firm);
-        Log.Replica.State = Log.Replica.State with { Taken = firm };
+        var path = await Log.Tree.PathAsync(NotePlace.Start, committed);
+        Log.Replica.MarkApplied(committed);
         await SaveAsync(Log.Replica);
-        return await way.Pages.SelectMany(page => page).Select(note => note.Place).ToListAsync();
+        return await path.Pages.SelectMany(page => page).Select(entry => entry.Place).ToListAsync();
     }
 
     public Task<ImmutableArray<NodeId>> NodesAsync() => Task.FromResult(_world.Files.Keys.ToImmutableArray());
@@ -62,17 +62,17 @@ internal sealed class LedgerDatabase : ILogHost
     public Task<IReadOnlyList<LedgerRecord>> ListAsync(NotePlace from, int limit) =>
         Task.FromResult<IReadOnlyList<LedgerRecord>>([
             .. _commits[^1]
-                .Notes.Values.Where(note => note.Value == from.Term && note.Number >= from.Number)
-                .OrderBy(note => note.Number)
+                .Notes.Values.Where(entry => entry.Value == from.Term && entry.Number >= from.Number)
+                .OrderBy(entry => entry.Number)
                 .Take(limit),
         ]);
 
-    public Task<bool> SaveAsync(LedgerReplica draft)
+    public Task<bool> SaveAsync(LedgerReplica replica)
     {
-        if (draft != Log.Replica)
+        if (replica != Log.Replica)
             return Task.FromResult(false);
-        _commits.Add((draft.State, _commits[^1].Notes.SetItems(draft.Unsaved)));
-        draft.Unsaved.Clear();
+        _commits.Add((replica.State, _commits[^1].Notes.SetItems(replica.Unsaved)));
+        replica.MarkSaved([.. replica.Unsaved.Keys]);
         return Task.FromResult(true);
     }
 

@@ -5,12 +5,12 @@ namespace VaultGrid.Grains.Tests.Wallets;
 /// <summary>Each operation of the log, with each set of holders out of reach.</summary>
 public sealed class LedgerQuorumTests
 {
-    private static readonly WalletNote Note = new SeededNote { Account = "hot" };
+    private static readonly WalletNote Entry = new SeededNote { Account = "hot" };
 
     public static TheoryData<int, int> Majorities => new() { { 3, 2 }, { 4, 3 } };
 
     [Theory, MemberData(nameof(Majorities))]
-    public void A_founding_takes_a_majority_and_leaves_no_note_without_one(int holders, int majority)
+    public void A_bootstrap_takes_a_majority_and_leaves_no_entry_without_one(int holders, int majority)
     {
         foreach (var away in Subsets(holders))
         {
@@ -18,7 +18,7 @@ public sealed class LedgerQuorumTests
             var database = new LedgerDatabase(world) { CutOff = away };
             var hasMajority = holders - away.Count >= majority;
 
-            Assert.Equal(hasMajority, Succeeds(world, () => database.Log.FoundAsync(world.Holders)));
+            Assert.Equal(hasMajority, Succeeds(world, () => database.Log.BootstrapAsync(world.Holders)));
             Assert.Equal(hasMajority, database.Log.Exists);
         }
     }
@@ -28,45 +28,45 @@ public sealed class LedgerQuorumTests
     {
         foreach (var away in Subsets(holders))
         {
-            var (world, database) = Found(holders);
+            var (world, database) = Bootstrap(holders);
             database.CutOff = away;
             var hasMajority = holders - away.Count >= majority;
 
             Assert.Equal(hasMajority, Succeeds(world, database.Log.ReadAsync));
-            Assert.Equal(hasMajority, Succeeds(world, () => database.Log.AppendAsync([Note])));
+            Assert.Equal(hasMajority, Succeeds(world, () => database.Log.AppendAsync([Entry])));
             database.Restart();
             Assert.Equal(hasMajority, Succeeds(world, database.Log.LeadAsync));
         }
     }
 
     [Theory, MemberData(nameof(Majorities))]
-    public void A_hand_over_takes_a_majority_of_the_old_holders_and_of_the_new(int holders, int majority)
+    public void A_reconfiguration_takes_a_majority_of_the_old_holders_and_of_the_new(int holders, int majority)
     {
         var successors = Nodes(3, holders);
         foreach (var away in Subsets(holders + 2))
         {
-            var (world, database) = Found(holders);
-            world.Run(() => database.Log.VisitAsync(successors));
-            var wanted = Quorum.RosterOf(successors, database.Log.Replica.State.Files, []);
+            var (world, database) = Bootstrap(holders);
+            world.Run(() => database.Log.SyncAsync(successors));
+            var wanted = Reconfiguration.Target(successors, database.Log.Replica.State.Files, []);
             database.CutOff = away;
             var tip = database.Log.Replica.State.Tip;
             var hasOld = world.Holders.Except(away).Count() >= majority;
             var hasBoth = hasOld && successors.Except(away).Count() >= majority;
 
-            Assert.Equal(hasBoth, Succeeds(world, () => database.Log.HandOverAsync(wanted)));
+            Assert.Equal(hasBoth, Succeeds(world, () => database.Log.ReconfigureAsync(wanted)));
             Assert.Equal(hasOld, database.Log.Replica.State.Tip != tip);
         }
     }
 
     [Theory, MemberData(nameof(Majorities))]
-    public void A_writer_that_a_majority_has_replaced_appends_nothing(int holders, int majority)
+    public void A_leader_that_a_majority_has_replaced_appends_nothing(int holders, int majority)
     {
-        var (world, former) = Found(holders);
+        var (world, former) = Bootstrap(holders);
         var later = new LedgerDatabase(world) { CutOff = [.. world.Holders.Skip(majority)] };
         Assert.True(Succeeds(world, later.Log.LeadAsync));
         var lengths = Lengths();
 
-        world.Run(async () => Assert.Equal(LedgerRefusals.Stale, (await former.Log.AppendAsync([Note])).Refusal));
+        world.Run(async () => Assert.Equal(LedgerRefusals.Stale, (await former.Log.AppendAsync([Entry])).Refusal));
         Assert.Equal(lengths, Lengths());
 
         List<int> Lengths() => [.. world.Files.Values.Take(majority).Select(file => file.Count)];
@@ -78,11 +78,11 @@ public sealed class LedgerQuorumTests
     private static IEnumerable<List<NodeId>> Subsets(int nodes) =>
         Enumerable.Range(0, 1 << nodes).Select(bits => Nodes(1, nodes).Where((_, index) => (bits & (1 << index)) != 0).ToList());
 
-    private static (LedgerWorld World, LedgerDatabase Database) Found(int holders)
+    private static (LedgerWorld World, LedgerDatabase Database) Bootstrap(int holders)
     {
         var world = new LedgerWorld(0) { Holders = Nodes(1, holders) };
         var database = new LedgerDatabase(world);
-        world.Run(async () => await database.TakeAsync((await database.Log.FoundAsync(world.Holders)).Value));
+        world.Run(async () => await database.ApplyAsync((await database.Log.BootstrapAsync(world.Holders)).Value));
         return (world, database);
     }
 

@@ -9,7 +9,7 @@ public sealed class LedgerSealsTests
     [Fact]
     public void A_seal_holds_for_one_record_at_one_place_of_one_holder()
     {
-        var seals = new LedgerSeals(new(new() { SealKeys = [SealKeys.Draw()] }));
+        var seals = new LedgerSeals(new(new() { SealKeys = [SealKeys.Generate()] }));
         var stored = seals.Seal(Holder, [LedgerRecord.Claim(1)]).Single().Stored;
         var other = LedgerRecord.Claim(2).Bytes;
         byte[] rewritten = [.. other.Span, .. stored.Span[other.Length..]];
@@ -20,17 +20,17 @@ public sealed class LedgerSealsTests
         Assert.False(IsSealed(Holder with { Node = NodeId.Parse("2/1") }, stored));
         Assert.False(IsSealed(Holder with { Hash = Hash256.Sha256([1]) }, stored));
 
-        bool IsSealed(HolderFile file, ReadOnlyMemory<byte> record) => seals.Check(file, [record]).Single().IsSealed;
+        bool IsSealed(HolderFile file, ReadOnlyMemory<byte> record) => seals.Verify(file, [record]).Single().IsSealed;
     }
 
     [Theory, InlineData("1/2"), InlineData("2/1")]
-    public void Only_two_holders_pieces_of_the_same_key_give_it_back(string second)
+    public void Only_two_holders_shares_of_the_same_key_give_it_back(string second)
     {
-        var (key, other) = (SealKeys.Draw(), NodeId.Parse(second));
-        var piece = SealKeys.PieceOf(key, Holder.Node);
+        var (key, other) = (SealKeys.Generate(), NodeId.Parse(second));
+        var share = SealKeys.ShareOf(key, Holder.Node);
 
-        Assert.NotEqual(key, piece);
-        Assert.Equal(key, SealKeys.Join(Holder.Node, piece, other, SealKeys.PieceOf(key, other)));
-        Assert.Null(SealKeys.Join(Holder.Node, piece, other, SealKeys.PieceOf(SealKeys.Draw(), other)));
+        Assert.NotEqual(key, share);
+        Assert.Equal(key, SealKeys.Recover(Holder.Node, share, other, SealKeys.ShareOf(key, other)));
+        Assert.Null(SealKeys.Recover(Holder.Node, share, other, SealKeys.ShareOf(SealKeys.Generate(), other)));
     }
 }

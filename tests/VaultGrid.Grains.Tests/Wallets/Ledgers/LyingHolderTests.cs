@@ -5,19 +5,19 @@ namespace VaultGrid.Grains.Tests.Wallets;
 /// <summary>One of three holders writes into its own file, with all that it knows.</summary>
 public sealed class LyingHolderTests
 {
-    private static readonly WalletNote Note = new SeededNote { Account = "hot" };
+    private static readonly WalletNote Entry = new SeededNote { Account = "hot" };
 
     private readonly LedgerWorld _world = new(0);
     private readonly LedgerDatabase _database;
     private readonly NodeId _liar;
-    private NotePlace _firm = NotePlace.Start;
+    private NotePlace _committed = NotePlace.Start;
 
     public LyingHolderTests()
     {
         _database = new(_world);
         _liar = _world.Holders[0];
-        _world.Run(async () => await _database.TakeAsync((await _database.Log.FoundAsync(_world.Holders)).Value));
-        _world.Run(async () => _firm = (await _database.Log.AppendAsync([Note, Note])).Value);
+        _world.Run(async () => await _database.ApplyAsync((await _database.Log.BootstrapAsync(_world.Holders)).Value));
+        _world.Run(async () => _committed = (await _database.Log.AppendAsync([Entry, Entry])).Value);
         _database.Restart();
     }
 
@@ -27,29 +27,29 @@ public sealed class LyingHolderTests
     public void What_a_holder_makes_up_is_never_taken_and_stops_nothing(string lie, bool isEmptied)
     {
         var database = isEmptied ? new(_world) : _database;
-        var notes = NotesOf(_world.Holders[1]);
+        var entries = EntriesOf(_world.Holders[1]);
         Tell(lie);
 
         // The liar is heard first, then with one other, and then with both.
         for (var heard = 1; heard <= 3; heard++)
         {
             database.CutOff = [.. _world.Holders[heard..]];
-            _world.Run(() => database.Log.VisitAsync(_world.Holders));
+            _world.Run(() => database.Log.SyncAsync(_world.Holders));
         }
 
-        Assert.Equal((_firm, _firm.Term), (database.Log.Replica.State.Tip, database.Log.Replica.State.Term));
+        Assert.Equal((_committed, _committed.Term), (database.Log.Replica.State.Tip, database.Log.Replica.State.Term));
         _world.Run(async () =>
         {
-            var way = await database.Log.Tree.WayAsync(NotePlace.Start, (await database.Log.LeadAsync()).Value);
-            var taken = await way.Pages.SelectMany(page => page).ToListAsync();
-            Assert.Equal(notes.Select(note => note.Bytes.ToArray()), taken.SkipLast(1).Select(note => note.Bytes.ToArray()));
-            Assert.Null((await database.Log.AppendAsync([Note])).Refusal);
+            var path = await database.Log.Tree.PathAsync(NotePlace.Start, (await database.Log.LeadAsync()).Value);
+            var taken = await path.Pages.SelectMany(page => page).ToListAsync();
+            Assert.Equal(entries.Select(entry => entry.Bytes.ToArray()), taken.SkipLast(1).Select(entry => entry.Bytes.ToArray()));
+            Assert.Null((await database.Log.AppendAsync([Entry])).Refusal);
         });
         Assert.Equal(_liar, Assert.Single(database.Log.Replica.State.Files, file => file.IsDoubted).Node);
     }
 
     [Fact]
-    public void A_liar_makes_no_majority_and_accepted_lacks_take_none_of_its_notes()
+    public void A_liar_makes_no_majority_and_accepted_lacks_take_none_of_its_entries()
     {
         Tell("note");
         _database.CutOff = [_world.Holders[2]];
@@ -57,17 +57,17 @@ public sealed class LyingHolderTests
         _world.Run(async () =>
             Assert.Contains("node 1/1 shows", (await _database.Log.ReadAsync()).Refusal?.Detail, StringComparison.Ordinal)
         );
-        _world.Run(_database.Log.BelieveAsync);
-        Assert.Equal(_firm, _database.Log.Replica.State.Tip);
+        _world.Run(_database.Log.TrustUnverifiedAsync);
+        Assert.Equal(_committed, _database.Log.Replica.State.Tip);
     }
 
     [Fact]
-    public void Two_holders_prove_to_an_empty_database_a_note_that_only_one_of_them_has()
+    public void Two_holders_prove_to_an_empty_database_an_entry_that_only_one_of_them_has()
     {
         _world.Files[_world.Holders[1]].RemoveAt(_world.Files[_liar].Count - 1);
         var empty = new LedgerDatabase(_world) { CutOff = [_world.Holders[2]] };
 
-        _world.Run(async () => Assert.Contains(_firm, await empty.TakeAsync((await empty.Log.ReadAsync()).Value)));
+        _world.Run(async () => Assert.Contains(_committed, await empty.ApplyAsync((await empty.Log.ReadAsync()).Value)));
     }
 
     [Fact]
@@ -76,28 +76,28 @@ public sealed class LyingHolderTests
         foreach (var lost in _world.Holders[1..])
             _world.Files[lost].Clear();
         var empty = new LedgerDatabase(_world);
-        _world.Run(() => empty.Log.SearchAsync(_world.Holders));
+        _world.Run(() => empty.Log.DiscoverAsync(_world.Holders));
         Assert.False(empty.Log.Exists);
-        Assert.NotNull(empty.Log.Doubt);
+        Assert.NotNull(empty.Log.UnverifiedFile);
 
-        _world.Run(empty.Log.BelieveAsync);
-        _world.Run(() => empty.Log.FoundAsync(_world.Holders));
+        _world.Run(empty.Log.TrustUnverifiedAsync);
+        _world.Run(() => empty.Log.BootstrapAsync(_world.Holders));
 
         var next = new LedgerDatabase(_world) { CutOff = [_world.Holders[2]] };
-        _world.Run(async () => Assert.Contains(_firm, await next.TakeAsync((await next.Log.ReadAsync()).Value)));
+        _world.Run(async () => Assert.Contains(_committed, await next.ApplyAsync((await next.Log.ReadAsync()).Value)));
     }
 
     [Fact]
-    public void An_only_holder_is_believed()
+    public void An_only_holder_is_trusted()
     {
         var world = new LedgerWorld(0) { Holders = [_liar] };
-        world.Run(async () => _firm = (await new LedgerDatabase(world).Log.FoundAsync(world.Holders)).Value);
+        world.Run(async () => _committed = (await new LedgerDatabase(world).Log.BootstrapAsync(world.Holders)).Value);
 
-        world.Run(async () => Assert.Equal(_firm, (await new LedgerDatabase(world).Log.ReadAsync()).Value));
+        world.Run(async () => Assert.Equal(_committed, (await new LedgerDatabase(world).Log.ReadAsync()).Value));
     }
 
-    private List<LedgerRecord> NotesOf(NodeId node) =>
-        [.. _world.Files[node].Select(one => LedgerSeals.Peek(one.Record)!).Where(record => record.Kind == LedgerRecordKind.Note)];
+    private List<LedgerRecord> EntriesOf(NodeId node) =>
+        [.. _world.Files[node].Select(one => LedgerSeals.Peek(one.Record)!).Where(record => record.Kind == LedgerRecordKind.Entry)];
 
     private void Tell(string lie)
     {
@@ -106,22 +106,22 @@ public sealed class LyingHolderTests
         switch (lie)
         {
             case "note":
-                Forge(LedgerRecord.Of(_firm with { Number = _firm.Number + 1 }, other, LedgerDatabase.Serializer));
+                Forge(LedgerRecord.Of(_committed with { Number = _committed.Number + 1 }, other, LedgerDatabase.Serializer));
                 break;
             case "pages":
                 for (var later = 1; later <= 6; later++)
-                    Forge(LedgerRecord.Of(_firm with { Number = _firm.Number + later }, other, LedgerDatabase.Serializer));
+                    Forge(LedgerRecord.Of(_committed with { Number = _committed.Number + later }, other, LedgerDatabase.Serializer));
                 break;
             case "term":
-                var founding = NotesOf(_liar)[0].ToNote(LedgerDatabase.Serializer);
-                Forge(LedgerRecord.Of(new(_firm.Term + 1, 1), founding, LedgerDatabase.Serializer));
+                var founding = EntriesOf(_liar)[0].ToEntry(LedgerDatabase.Serializer);
+                Forge(LedgerRecord.Of(new(_committed.Term + 1, 1), founding, LedgerDatabase.Serializer));
                 break;
             case "claim":
                 Forge(LedgerRecord.Claim(long.MaxValue));
                 break;
             case "rewrite":
                 file.RemoveAt(file.Count - 1);
-                Forge(LedgerRecord.Of(_firm, other, LedgerDatabase.Serializer));
+                Forge(LedgerRecord.Of(_committed, other, LedgerDatabase.Serializer));
                 break;
             default:
                 file.RemoveAt(file.Count - 2);
@@ -142,7 +142,7 @@ public sealed class LyingHolderTests
             Hash = hash,
         };
         var seals = new LedgerSeals(new(new()));
-        var pieces = _world.Holders.Select(node => LedgerRecord.Of(seals.PieceFor(node)));
-        file.AddRange(seals.Seal(end, [.. pieces, record]).Select(one => (one.Stored, one.End)));
+        var shares = _world.Holders.Select(node => LedgerRecord.Of(seals.ShareFor(node)));
+        file.AddRange(seals.Seal(end, [.. shares, record]).Select(one => (one.Stored, one.End)));
     }
 }

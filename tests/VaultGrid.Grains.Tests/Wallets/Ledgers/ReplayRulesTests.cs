@@ -13,21 +13,21 @@ public sealed class ReplayRulesTests
         var noted = Signed("0xa", nonce: 1).AsSent("0xa");
 
         Assert.Same(noted, ReplayRules.After(Signed("0xb", nonce: 2), noted));
-        Assert.False(noted.Says(Signed("0xb", nonce: 2)));
+        Assert.False(noted.Matches(Signed("0xb", nonce: 2)));
         Assert.Equal(["0xb", "0xa"], ReplayRules.After(Signed("0xb", nonce: 1), noted)!.Versions.Select(version => version.Hash));
         Assert.Null(ReplayRules.After(Signed("0xa", nonce: 1), noted));
     }
 
     [Fact]
-    public void A_firm_drop_ends_a_signed_order_and_a_firm_transaction_overrules_a_drop()
+    public void A_committed_drop_ends_a_signed_order_and_a_committed_transaction_overrules_a_drop()
     {
         var signed = Signed("0xa", nonce: 1);
         var dropped = Signed(null, nonce: 1).RecoveredAsDropped(PaymentFate.Dropped, "it has expired");
 
         Assert.Equal(PaymentState.Dropped, ReplayRules.After(signed, dropped)?.State);
         Assert.Equal(PaymentState.Sent, ReplayRules.After(dropped, signed.AsSent("0xa"))?.State);
-        Assert.True(dropped.Contests(signed.AsSent("0xa")));
-        Assert.True(signed.Contests(dropped));
+        Assert.True(dropped.ConflictsWith(signed.AsSent("0xa")));
+        Assert.True(signed.ConflictsWith(dropped));
     }
 
     [Fact]
@@ -40,21 +40,23 @@ public sealed class ReplayRulesTests
     }
 
     [Fact]
-    public void The_row_knows_a_signature_as_unnoted_until_a_note_has_it_unless_a_caller_brought_it()
+    public void The_row_knows_a_signature_as_unlogged_until_an_entry_has_it_unless_a_caller_brought_it()
     {
         var brought = Signed("0xa", nonce: 1);
         var signed = brought with { Versions = [brought.Versions[0] with { RequestId = default(RequestId) }] };
 
-        Assert.True(After(signed).LacksSignatureOf(signed));
-        Assert.False(After(signed).WithSignaturesNoted([signed]).LacksSignatureOf(signed));
-        Assert.False(After(brought).LacksSignatureOf(brought));
+        var replica = After(signed);
+        Assert.True(replica.State.LacksSignatureOf(signed));
+        replica.MarkSignaturesLogged([signed]);
+        Assert.False(replica.State.LacksSignatureOf(signed));
+        Assert.False(After(brought).State.LacksSignatureOf(brought));
 
-        static LedgerState After(Payment next) =>
-            new LedgerState { IsSeeded = true }.After(
-                [next],
-                [],
-                new Dictionary<string, Payment> { [next.Id] = Signed(null, nonce: 1) }
-            );
+        static LedgerReplica After(Payment next)
+        {
+            var seeded = new LedgerReplica(new() { IsSeeded = true });
+            seeded.TrackPayments([next], [], new Dictionary<string, Payment> { [next.Id] = Signed(null, nonce: 1) });
+            return seeded;
+        }
     }
 
     [Fact]
@@ -63,10 +65,10 @@ public sealed class ReplayRulesTests
         PaymentFate[] fates = [PaymentFate.Freed, PaymentFate.Dropped, PaymentFate.Abandoned];
         foreach (var (stored, noted) in fates.SelectMany(_ => fates, (stored, noted) => (stored, noted)))
         {
-            Assert.Equal(stored == noted, Dropped(stored).Says(Dropped(noted)));
+            Assert.Equal(stored == noted, Dropped(stored).Matches(Dropped(noted)));
             Assert.Equal(stored < noted, ReplayRules.After(Dropped(stored), Dropped(noted)) is not null);
-            Assert.False((Dropped(stored) with { Number = 2 }).Says(Dropped(noted)));
-            Assert.False(Signed(null, nonce: 1).Says(Dropped(noted)));
+            Assert.False((Dropped(stored) with { Number = 2 }).Matches(Dropped(noted)));
+            Assert.False(Signed(null, nonce: 1).Matches(Dropped(noted)));
         }
     }
 
@@ -96,14 +98,14 @@ public sealed class ReplayRulesTests
             },
         ];
 
-        Assert.All(agreeing, stored => Assert.False(stored.Contests(noted)));
-        Assert.All(contesting, stored => Assert.True(stored.Contests(noted)));
-        Assert.False((rival with { Nonce = null }).Contests(noted with { Nonce = null }));
-        Assert.True((rival with { Nonce = null, Ordered = rival.Ordered.AddHours(1) }).Contests(noted with { Nonce = null }));
+        Assert.All(agreeing, stored => Assert.False(stored.ConflictsWith(noted)));
+        Assert.All(contesting, stored => Assert.True(stored.ConflictsWith(noted)));
+        Assert.False((rival with { Nonce = null }).ConflictsWith(noted with { Nonce = null }));
+        Assert.True((rival with { Nonce = null, Ordered = rival.Ordered.AddHours(1) }).ConflictsWith(noted with { Nonce = null }));
     }
 
     [Fact]
-    public void A_note_overrules_no_block_no_abandonment_and_no_later_order()
+    public void An_entry_overrules_no_block_no_abandonment_and_no_later_order()
     {
         var sent = Signed("0xa", nonce: 1).AsSent("0xa");
         var later = Signed(null, nonce: 1) with { Number = 2, Ordered = sent.Ordered.AddHours(1) };
@@ -116,15 +118,15 @@ public sealed class ReplayRulesTests
     }
 
     [Fact]
-    public void A_noted_end_is_taken_once_by_a_row_that_has_its_transaction()
+    public void A_logged_settlement_is_taken_once_by_a_row_that_has_its_transaction()
     {
         var sent = Signed("0xa", nonce: 1).AsSent("0xa");
         var final = sent with { State = PaymentState.Final, Receipt = SamplePayments.Receipt };
 
-        Assert.Equal(PaymentState.Final, ReplayRules.AfterEnd(sent, final)?.State);
-        Assert.Null(ReplayRules.AfterEnd(final, final));
-        Assert.Null(ReplayRules.AfterEnd(Signed("0xb", nonce: 1), final));
-        Assert.Null(ReplayRules.AfterEnd(sent with { State = PaymentState.Dropped }, final));
+        Assert.Equal(PaymentState.Final, ReplayRules.AfterSettlement(sent, final)?.State);
+        Assert.Null(ReplayRules.AfterSettlement(final, final));
+        Assert.Null(ReplayRules.AfterSettlement(Signed("0xb", nonce: 1), final));
+        Assert.Null(ReplayRules.AfterSettlement(sent with { State = PaymentState.Dropped }, final));
     }
 
     private static Payment Dropped(PaymentFate fate) => Signed(null, nonce: 1).RecoveredAsDropped(fate, "it has expired");

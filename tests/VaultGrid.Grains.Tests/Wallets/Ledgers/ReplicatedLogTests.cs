@@ -6,20 +6,20 @@ namespace VaultGrid.Grains.Tests.Wallets;
 [Long]
 public sealed class ReplicatedLogTests
 {
-    private static readonly WalletNote Note = new SeededNote { Account = "hot" };
+    private static readonly WalletNote Entry = new SeededNote { Account = "hot" };
 
-    private List<NotePlace> _firm = [];
+    private List<NotePlace> _committed = [];
 
     [Theory, InlineData(2), InlineData(3), InlineData(4)]
-    public void No_firm_note_is_lost_or_missed_whatever_goes_back_or_is_handed_over(int holders)
+    public void No_committed_entry_is_lost_or_missed_whatever_goes_back_or_is_reconfigured(int holders)
     {
-        var notes = 0;
+        var entries = 0;
         for (var seed = 0; seed < Soak.Cases(40); seed++)
         {
             var world = new LedgerWorld(seed);
             var losesDisks = seed % 2 == 1;
-            LedgerDatabase[] databases = [Found(world, holders), new(world), new(world)];
-            _firm = [];
+            LedgerDatabase[] databases = [Bootstrap(world, holders), new(world), new(world)];
+            _committed = [];
             world.IsLossy = true;
             world.Run(() => Task.WhenAll(databases.Select(database => LiveAsync(world, database, holders, losesDisks))));
 
@@ -30,19 +30,19 @@ public sealed class ReplicatedLogTests
                 world.Run(async () => Assert.True(await JudgeAsync(database, WriteAsync) || await JudgeAsync(database, WriteAsync)));
             }
 
-            notes += _firm.Count;
+            entries += _committed.Count;
         }
 
-        Assert.InRange(notes, Soak.Cases(300), int.MaxValue);
+        Assert.InRange(entries, Soak.Cases(300), int.MaxValue);
     }
 
     [Fact]
-    public void A_note_takes_one_call_at_each_holder_a_start_one_at_each_node_and_a_refill_reads_each_note_once()
+    public void An_entry_takes_one_call_at_each_holder_a_start_one_at_each_node_and_a_replay_reads_each_entry_once()
     {
         var world = new LedgerWorld(0);
-        var database = Found(world, holders: 3);
+        var database = Bootstrap(world, holders: 3);
         Assert.Equal(3, CallsOf(database, WriteAsync));
-        CallsOf(database, log => log.AppendAsync(Enumerable.Repeat(Note, 1595)));
+        CallsOf(database, log => log.AppendAsync(Enumerable.Repeat(Entry, 1595)));
         world.Run(() => database.SaveAsync(database.Log.Replica));
 
         database.Restart();
@@ -62,7 +62,7 @@ public sealed class ReplicatedLogTests
     public void A_file_that_went_back_counts_no_more_once_that_is_noticed()
     {
         var world = new LedgerWorld(0);
-        var database = Found(world, holders: 3);
+        var database = Bootstrap(world, holders: 3);
         var (first, second) = (world.Files.First(), world.Files.ElementAt(1));
         world.Run(() => WriteAsync(database.Log));
 
@@ -73,10 +73,10 @@ public sealed class ReplicatedLogTests
     }
 
     [Theory, InlineData(false), InlineData(true)]
-    public void What_the_other_side_of_a_founding_has_noted_is_kept_for_salvage_across_a_crash(bool isFoundingLater)
+    public void What_the_other_side_of_a_bootstrap_has_logged_is_kept_for_salvage_across_a_crash(bool isFoundingLater)
     {
         var world = new LedgerWorld(0);
-        var majority = Found(world, holders: 3);
+        var majority = Bootstrap(world, holders: 3);
         ImmutableArray<NodeId> holders = [.. world.Files.Keys.Take(3)];
         var founder = new LedgerDatabase(world);
         world.Run(() => founder.Log.ReadAsync());
@@ -86,12 +86,12 @@ public sealed class ReplicatedLogTests
         foreach (var side in new[] { earlier, later })
         {
             if (side == founder)
-                world.Run(() => founder.Log.FoundAsync(holders[..1]));
-            world.Run(async () => await side.TakeAsync((await WriteAsync(side.Log)).Value));
+                world.Run(() => founder.Log.BootstrapAsync(holders[..1]));
+            world.Run(async () => await side.ApplyAsync((await WriteAsync(side.Log)).Value));
         }
 
         later.CutOff = [];
-        world.Run(() => later.Log.VisitAsync(holders));
+        world.Run(() => later.Log.SyncAsync(holders));
         later.Restart();
 
         Assert.Equal(earlier.Log.Replica.State.Taken, Assert.Single(later.Log.Replica.State.Strays));
@@ -101,7 +101,7 @@ public sealed class ReplicatedLogTests
     public void An_account_that_waits_for_a_damaged_file_says_so()
     {
         var world = new LedgerWorld(0);
-        var database = Found(world, holders: 2);
+        var database = Bootstrap(world, holders: 2);
         database.CutOff = [world.Files.Keys.First()];
         database.Silence = new(RefusalCode.StoreTampered, "move it away");
 
@@ -110,40 +110,42 @@ public sealed class ReplicatedLogTests
         );
     }
 
-    // Raft's figure 8: the third file may end in a note of term 2, which the next writer would follow.
+    // Raft's figure 8: the third file may end in an entry of term 2, which the next leader would follow.
     [Theory, InlineData(1, true), InlineData(3, false)]
-    public void A_note_that_a_later_writer_has_only_copied_to_a_majority_is_not_firm(long writer, bool isFirm)
+    public void An_entry_that_a_later_leader_has_only_copied_to_a_majority_is_not_committed(long writer, bool isCommitted)
     {
-        var note = new NotePlace(Term: 1, Number: 2);
-        var roster = new Roster([.. new LedgerWorld(0).Files.Keys.Take(3).Select(node => new RosterSeat(node, Label: 1))]);
-        var files = roster
+        var entry = new NotePlace(Term: 1, Number: 2);
+        var configuration = new Roster([.. new LedgerWorld(0).Files.Keys.Take(3).Select(node => new RosterSeat(node, Label: 1))]);
+        var files = configuration
             .Seats.Take(2)
-            .Select(seat => new HolderFile(seat.Node)
+            .Select(voter => new HolderFile(voter.Node)
             {
                 Label = 1,
                 Term = writer,
-                Tip = note,
+                Tip = entry,
             });
 
-        Assert.Equal(isFirm, Quorum.IsFirm(note, [roster], [.. files]));
+        Assert.Equal(isCommitted, Quorum.IsCommitted(entry, [configuration], [.. files]));
     }
 
-    private static LedgerDatabase Found(LedgerWorld world, int holders)
+    private static LedgerDatabase Bootstrap(LedgerWorld world, int holders)
     {
         var database = new LedgerDatabase(world);
-        world.Run(async () => await database.TakeAsync((await database.Log.FoundAsync([.. world.Files.Keys.Take(holders)])).Value));
+        world.Run(async () => await database.ApplyAsync((await database.Log.BootstrapAsync([.. world.Files.Keys.Take(holders)])).Value));
         return database;
     }
 
     private static async Task<Outcome<NotePlace>> WriteAsync(ReplicatedLog log) =>
-        (await log.LeadAsync()).Refusal is { } refusal ? refusal : await log.AppendAsync([Note]);
+        (await log.LeadAsync()).Refusal is { } refusal ? refusal : await log.AppendAsync([Entry]);
 
-    private static async Task<Outcome<NotePlace>> HandOverAsync(ReplicatedLog log, ImmutableArray<NodeId> nodes)
+    private static async Task<Outcome<NotePlace>> ReconfigureAsync(ReplicatedLog log, ImmutableArray<NodeId> nodes)
     {
-        if (!(await WriteAsync(log)).Is(out var firm, out var refusal))
+        if (!(await WriteAsync(log)).Is(out var committed, out var refusal))
             return refusal;
-        var files = (await log.VisitAsync(nodes)).FindAll(file => file.Label != 0);
-        return Quorum.IsMajority(files.Count, nodes.Length) ? await log.HandOverAsync(Quorum.RosterOf(nodes, files, [])) : firm;
+        var files = (await log.SyncAsync(nodes)).FindAll(file => file.Label != 0);
+        return Quorum.IsMajority(files.Count, nodes.Length)
+            ? await log.ReconfigureAsync(Reconfiguration.Target(nodes, files, []))
+            : committed;
     }
 
     private async Task LiveAsync(LedgerWorld world, LedgerDatabase database, int holders, bool losesDisks)
@@ -163,21 +165,21 @@ public sealed class ReplicatedLogTests
                 {
                     0 => log.ReadAsync(),
                     1 => WriteAsync(log),
-                    _ => HandOverAsync(log, [.. dice.Some(holders, world.Files.Keys)]),
+                    _ => ReconfigureAsync(log, [.. dice.Some(holders, world.Files.Keys)]),
                 });
         }
     }
 
-    // Whoever gets an answer has all that was firm when it asked, and nothing that another has otherwise.
+    // Whoever gets an answer has all that was committed when it asked, and nothing that another has otherwise.
     private async Task<bool> JudgeAsync(LedgerDatabase database, Func<ReplicatedLog, Task<Outcome<NotePlace>>> work)
     {
-        var due = _firm.Count;
-        if (!(await work(database.Log)).Is(out var firm, out _))
+        var due = _committed.Count;
+        if (!(await work(database.Log)).Is(out var committed, out _))
             return false;
-        var seen = await database.TakeAsync(firm);
+        var seen = await database.ApplyAsync(committed);
         Assert.InRange(seen.Count, due, int.MaxValue);
-        Assert.True(seen.Zip(_firm).All(pair => pair.First == pair.Second), "the log has forked");
-        _firm = seen.Count > _firm.Count ? seen : _firm;
+        Assert.True(seen.Zip(_committed).All(pair => pair.First == pair.Second), "the log has forked");
+        _committed = seen.Count > _committed.Count ? seen : _committed;
         return true;
     }
 }

@@ -8,71 +8,71 @@ public sealed class SecondSealKeyTests
     private ImmutableArray<NodeId> Holders => _world.Holders;
 
     [Fact]
-    public void A_long_file_that_was_believed_once_counts_for_the_next_empty_database()
+    public void A_long_file_that_was_trusted_once_counts_for_the_next_empty_database()
     {
-        Write(Found(Holders), notes: 50);
+        Write(Bootstrap(Holders), entries: 50);
         LoseAllButFirst();
-        var firm = Write(Found(Holders));
+        var committed = Write(Bootstrap(Holders));
 
-        AssertFinds(new(_world) { CutOff = [Holders[2]] }, firm);
+        AssertFinds(new(_world) { CutOff = [Holders[2]] }, committed);
     }
 
     [Fact]
     public void A_founder_that_came_second_goes_on_with_the_key_that_all_holders_have()
     {
         var second = new LedgerDatabase(_world) { CutOff = [.. Holders[1..]] };
-        _world.Run(() => second.Log.FoundAsync(Holders));
-        Found(Holders);
+        _world.Run(() => second.Log.BootstrapAsync(Holders));
+        Bootstrap(Holders);
         second.CutOff = [Holders[2]];
-        var firm = Write(second);
+        var committed = Write(second);
 
-        AssertFinds(new(_world) { CutOff = [Holders[0]] }, firm);
+        AssertFinds(new(_world) { CutOff = [Holders[0]] }, committed);
     }
 
     [Fact]
-    public void Accepted_lacks_salvage_the_last_old_holder_that_returns_after_a_founding()
+    public void Accepted_lacks_salvage_the_last_old_holder_that_returns_after_a_bootstrap()
     {
-        var firm = Write(Found(Holders));
+        var committed = Write(Bootstrap(Holders));
         LoseAllButFirst();
-        var database = Found(Holders[1..]);
+        var database = Bootstrap(Holders[1..]);
         database.CutOff = [];
-        _world.Run(() => database.Log.VisitAsync(Holders));
+        _world.Run(() => database.Log.SyncAsync(Holders));
         Assert.Empty(database.Log.Replica.State.Strays);
 
-        _world.Run(database.Log.BelieveAsync);
-        _world.Run(() => database.Log.VisitAsync(Holders));
+        _world.Run(database.Log.TrustUnverifiedAsync);
+        _world.Run(() => database.Log.SyncAsync(Holders));
 
-        Assert.Equal(firm, Assert.Single(database.Log.Replica.State.Strays));
+        Assert.Equal(committed, Assert.Single(database.Log.Replica.State.Strays));
     }
 
     [Fact]
-    public void Accepted_lacks_give_an_old_backup_what_the_last_holder_noted_under_another_key()
+    public void Accepted_lacks_give_an_old_backup_what_the_last_holder_logged_under_another_key()
     {
-        var backup = Found(Holders);
+        var backup = Bootstrap(Holders);
         LoseAllButFirst();
-        var firm = Write(Found(Holders[..1]));
+        var committed = Write(Bootstrap(Holders[..1]));
         backup.Restart();
         _world.Run(() => backup.Log.ReadAsync());
 
-        _world.Run(backup.Log.BelieveAsync);
+        _world.Run(backup.Log.TrustUnverifiedAsync);
 
-        AssertFinds(backup, firm);
+        AssertFinds(backup, committed);
     }
 
-    private LedgerDatabase Found(ImmutableArray<NodeId> reached)
+    private LedgerDatabase Bootstrap(ImmutableArray<NodeId> reached)
     {
         var database = new LedgerDatabase(_world) { CutOff = [.. Holders.Except(reached)] };
-        _world.Run(() => database.Log.SearchAsync(Holders));
-        _world.Run(database.Log.BelieveAsync);
-        _world.Run(async () => await database.TakeAsync((await database.Log.FoundAsync(reached)).Value));
+        _world.Run(() => database.Log.DiscoverAsync(Holders));
+        _world.Run(database.Log.TrustUnverifiedAsync);
+        _world.Run(async () => await database.ApplyAsync((await database.Log.BootstrapAsync(reached)).Value));
         return database;
     }
 
-    private NotePlace Write(LedgerDatabase database, int notes = 1)
+    private NotePlace Write(LedgerDatabase database, int entries = 1)
     {
-        var written = Enumerable.Repeat(new SeededNote { Account = "hot" }, notes);
+        var written = Enumerable.Repeat(new SeededNote { Account = "hot" }, entries);
         _world.Run(database.Log.LeadAsync);
-        _world.Run(async () => await database.TakeAsync((await database.Log.AppendAsync(written)).Value));
+        _world.Run(async () => await database.ApplyAsync((await database.Log.AppendAsync(written)).Value));
         return database.Log.Replica.State.Taken;
     }
 
@@ -82,6 +82,6 @@ public sealed class SecondSealKeyTests
             _world.Files[lost].Clear();
     }
 
-    private void AssertFinds(LedgerDatabase database, NotePlace firm) =>
-        _world.Run(async () => Assert.Contains(firm, await database.TakeAsync((await database.Log.ReadAsync()).Value)));
+    private void AssertFinds(LedgerDatabase database, NotePlace committed) =>
+        _world.Run(async () => Assert.Contains(committed, await database.ApplyAsync((await database.Log.ReadAsync()).Value)));
 }

@@ -42,7 +42,7 @@ public sealed class StoredNotesTests
     private static T Read<T>(string stored, long number)
     {
         var record = LedgerRecord.Parse(Convert.FromBase64String(stored))!;
-        Assert.Equal((LedgerRecordKind.Note, new NotePlace(7, number)), (record.Kind, record.Place));
-        return Assert.IsType<T>(record.ToNote(Serializer));
+        Assert.Equal((LedgerRecordKind.Entry, new NotePlace(7, number)), (record.Kind, record.Place));
+        return Assert.IsType<T>(record.ToEntry(Serializer));
     }
 }

@@ -12,13 +12,14 @@ internal sealed class LedgerFactory(
     TimeProvider time
 )
 {
-    public LedgerCoordinator For(AccountState row, ChainLink chain, EntryApplier.OwnIntake takeOwn)
+    public LedgerCoordinator For(AccountState row, ChainLink chain, EntryApplier.ReplayPayments replayPayments)
     {
-        var home = new LogHost(grains, store, holders, row);
-        var intake = new EntryApplier(grains, store, deposits, chain, row, takeOwn, time);
-        var journal = new AccountJournal(grains, store, row, intake, serializer, time);
-        var check = new EntryValidator(store, deposits, row);
-        var refill = new LedgerReplay(row, intake, check, journal, new LedgerSeed(store, deposits));
-        return new LedgerCoordinator(row, draft => new ReplicatedLog(home, draft, serializer, time), holders, refill, check, journal, time);
+        var host = new LogHost(grains, store, holders, row);
+        var depositReplay = new DepositReplay(grains, store, deposits, chain, row);
+        var applier = new EntryApplier(grains, depositReplay, row, replayPayments, time);
+        var journal = new AccountJournal(grains, store, row, applier, serializer, time);
+        var validator = new EntryValidator(store, depositReplay, row);
+        var replay = new LedgerReplay(row, applier, validator, journal, new LedgerSeed(store, depositReplay));
+        return new LedgerCoordinator(row, replica => new(host, replica, serializer, time), holders, replay, validator, journal, time);
     }
 }

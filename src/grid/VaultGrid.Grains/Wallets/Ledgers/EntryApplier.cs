@@ -1,119 +1,132 @@
 namespace VaultGrid.Grains.Wallets;
 
-/// <summary>Brings firm notes to where they belong: the account, its deposit addresses, and the hidden accounts that sweep those.</summary>
+/// <summary>Applies committed entries to an account, its deposit addresses, and the hidden accounts that sweep them. Idempotent.</summary>
 internal sealed class EntryApplier(
     IGrainFactory grains,
-    IWalletStore store,
-    IDepositStore deposits,
-    ChainLink chain,
+    IDepositReplay deposits,
     AccountState row,
-    EntryApplier.OwnIntake takeOwn,
+    EntryApplier.ReplayPayments replayPayments,
     TimeProvider time
 )
 {
-    public delegate Task<Outcome<RecoveredAccountReport>> OwnIntake(ImmutableArray<WalletNote> notes, CancellationToken cancellationToken);
+    /// <summary>Applies the entries about the account's own payments, and counts the payments that the database had lost.</summary>
+    public delegate Task<Outcome<RecoveredAccountReport>> ReplayPayments(
+        ImmutableArray<WalletNote> entries,
+        CancellationToken cancellationToken
+    );
 
-    private AddressIssuer Issuer => new(grains, deposits, store, chain, row.Account);
-
-    /// <summary>Null once the database has all that the notes say, and can't lose it without losing the draft.</summary>
-    public async Task<Refusal?> TakeAsync(IEnumerable<WalletNote> notes, LedgerReplica draft, bool acceptsLacks)
+    /// <summary>Returns null once the database has the entries' effects, and no rollback can undo them yet keep the replica.</summary>
+    public async Task<Refusal?> ApplyAsync(IEnumerable<WalletNote> entries, LedgerReplica replica, bool acceptsLoss)
     {
-        var isInRow = notes.Where(note => note is not (TermNote or SeededNote)).ToLookup(note => EntryValidator.IsInRow(note, row.Account));
-        if (isInRow[true].Any() && Count(await takeOwn([.. isInRow[true]], CancellationToken.None), draft) is { } untaken)
-            return untaken;
-
-        // Other rows are safe once they are found complete after a commit of this one.
-        for (var isSafe = !isInRow[false].Any(); !isSafe; )
+        var isSavedWithRow = entries
+            .Where(entry => entry is not (TermNote or SeededNote))
+            .ToLookup(entry => EntryValidator.IsSavedWithRow(entry, row.Account));
+        if (isSavedWithRow[true].Any())
         {
-            if (!await row.SaveAsync(draft))
+            var restored = await replayPayments([.. isSavedWithRow[true]], CancellationToken.None);
+            if (CountRestored(restored, replica) is { } paymentFailure)
+                return paymentFailure;
+        }
+
+        if (isSavedWithRow[false].Any())
+        {
+            if (await ApplyToOtherRowsAsync([.. isSavedWithRow[false]], replica, acceptsLoss) is { } depositFailure)
+                return depositFailure;
+        }
+
+        return row.Has(replica) ? null : LedgerRefusals.Stale;
+    }
+
+    /// <summary>Ends a replay: rewrites moved addresses' paths, starts the rescan for restored addresses, and clears the alarm.</summary>
+    public async Task<Refusal?> FinishAsync(LedgerReplica replica)
+    {
+        if (replica.State.IsMoving)
+            await deposits.RewritePathsAsync();
+        if (replica.State.RescanFrom is { } block)
+        {
+            if (await deposits.RescanAsync(block) is { } refusal)
+                return LedgerRefusals.AddressesNotRestored(row.Account.Name, refusal);
+        }
+
+        // The raised alarm is saved before it is cleared, so that the two events get rising versions.
+        if (HasAlarm(replica.State) && !HasAlarm(row.Account.Ledger))
+            await row.SaveAsync(replica);
+        var hadAlarm = HasAlarm(replica.State);
+        replica.FinishReplay();
+        if (hadAlarm || row.Account.Ledger is { IsBehind: true } or { IsMoving: true })
+            await row.SaveAsync(replica);
+        return null;
+
+        static bool HasAlarm(LedgerState? state) => state?.Refilled is { IsComplete: false };
+    }
+
+    // Deposit rows are written in transactions of their own, which a rollback could undo without touching the account's row. So the pass
+    // repeats until it finds nothing missing after a save of the account's row.
+    private async Task<Refusal?> ApplyToOtherRowsAsync(List<WalletNote> entries, LedgerReplica replica, bool acceptsLoss)
+    {
+        while (true)
+        {
+            if (!await row.SaveAsync(replica))
                 return LedgerRefusals.Stale;
-            var before = draft.State.Refilled;
-            var freezes = await deposits.ForgottenFreezesAsync(isInRow[false]);
-            var refusal = await TakeAddressesAsync([.. isInRow[false].OfType<AddressNote>()], draft)
-                ?? await TakeSweepsAsync(isInRow[false], draft)
-                ?? await grains.RestoreFreezesAsync(deposits, freezes);
-            if (refusal is not null && (refusal.Code.IsRetriable() || !acceptsLacks))
-                return Unavailable(refusal);
-            isSafe = draft.State.Refilled == before && (freezes.Count == 0 || refusal is not null);
+            var countBefore = replica.State.Refilled;
+            var freezes = await deposits.MissingFreezesAsync(entries);
+            var refusal = await RestoreDepositRowsAsync(entries, freezes, replica);
+            if (refusal is not null && (refusal.Code.IsRetriable() || !acceptsLoss))
+                return LedgerRefusals.AddressesNotRestored(row.Account.Name, refusal);
+            var hasRestoredFreezes = freezes.Count > 0 && refusal is null;
+            if (replica.State.Refilled == countBefore && !hasRestoredFreezes)
+                return null;
         }
-
-        return row.Has(draft) ? null : LedgerRefusals.Stale;
     }
 
-    /// <summary>Does what had to wait for the last note, and ends the alarm.</summary>
-    public async Task<Refusal?> FinishAsync(LedgerReplica draft)
+    private async Task<Refusal?> RestoreDepositRowsAsync(List<WalletNote> entries, List<Movement> freezes, LedgerReplica replica)
     {
-        if (draft.State.IsMoving)
-            await new MovedAddresses(deposits, store, chain, row.Account).RewriteAsync();
-        if (draft.State.RescanFrom is { } from && await RescanAsync(from) is { } unbegun)
-            return Unavailable(unbegun);
-
-        // The alarm's end gets a later version than its beginning.
-        if (draft.State.Refilled is { IsComplete: false } && row.Account.Ledger?.Refilled is not { IsComplete: false })
-            await row.SaveAsync(draft);
-        var before = draft.State;
-        draft.State = before with
-        {
-            IsMoving = false,
-            IsBehind = false,
-            RescanFrom = null,
-            Refilled = before.Refilled is { } refilled ? refilled with { IsComplete = true } : null,
-        };
-        if (before.Refilled is { IsComplete: false } || row.Account.Ledger is { IsBehind: true } or { IsMoving: true })
-            await row.SaveAsync(draft);
-        return null;
+        if (await RestoreAddressesAsync([.. entries.OfType<AddressNote>()], replica) is { } addressFailure)
+            return addressFailure;
+        if (await RestoreSweepsAsync(entries, replica) is { } sweepFailure)
+            return sweepFailure;
+        return await deposits.RestoreFreezesAsync(freezes);
     }
 
-    private Refusal Unavailable(Refusal cause) =>
-        new(RefusalCode.GridUnavailable, $"'{row.Account.Name}' can't take its deposit addresses back yet ({cause.Detail})");
-
-    private async Task<Refusal?> TakeAddressesAsync(List<AddressNote> notes, LedgerReplica draft)
+    private async Task<Refusal?> RestoreAddressesAsync(List<AddressNote> entries, LedgerReplica replica)
     {
-        await Issuer.MarkNotedAsync(notes, CancellationToken.None);
-        if (await Issuer.FirstUnwatchedBlockAsync(notes, CancellationToken.None) is { } first)
-            draft.State = draft.State with { RescanFrom = Math.Min(first, draft.State.RescanFrom ?? first) };
-        if (await Issuer.MissingAsync(notes, CancellationToken.None) is not [_, ..] missing)
+        await deposits.MarkAddressesLoggedAsync(entries);
+        if (await deposits.FirstUnwatchedBlockAsync(entries) is { } block)
+            replica.ScheduleRescan(block);
+        var missing = await deposits.MissingAddressesAsync(entries);
+        if (missing.Count == 0)
             return null;
-        if (!await row.SaveAsync(draft))
+        if (!await row.SaveAsync(replica))
             return LedgerRefusals.Stale;
-        var added = await Issuer.RecoverAsync(missing, CancellationToken.None);
-        return Count(added.Then<RecoveredAccountReport>(count => new RecoveredAccountReport(row.Account.Name, 0, 0, count)), draft);
+        var added = await deposits.RestoreAddressesAsync(missing);
+        return CountRestored(
+            added.Then<RecoveredAccountReport>(count => new RecoveredAccountReport(row.Account.Name, 0, 0, count)),
+            replica
+        );
     }
 
-    private async Task<Refusal?> TakeSweepsAsync(IEnumerable<WalletNote> notes, LedgerReplica draft)
+    private async Task<Refusal?> RestoreSweepsAsync(List<WalletNote> entries, LedgerReplica replica)
     {
-        foreach (var ofPayer in notes.GroupBy(note => note.Account))
+        foreach (var ofAccount in entries.GroupBy(entry => entry.Account))
         {
-            if (WalletNames.AsDepositAddress(ofPayer.Key) is not var (parent, index) || parent != row.Account.Name)
+            if (WalletNames.AsDepositAddress(ofAccount.Key) is not var (parent, index) || parent != row.Account.Name)
                 continue;
-            if (await Issuer.RecoverPayerAsync(index, CancellationToken.None) is { } unopened)
-                return unopened;
-            var taken = await grains.Account(ofPayer.Key).TakeBackAsync([.. ofPayer], CancellationToken.None);
-            if (Count(taken.ToOutcome(), draft) is { } refusal)
-                return refusal;
+            if (await deposits.ReopenSweepAccountAsync(index) is { } openFailure)
+                return openFailure;
+            var restored = await grains.Account(ofAccount.Key).TakeBackAsync([.. ofAccount], CancellationToken.None);
+            if (CountRestored(restored.ToOutcome(), replica) is { } replayFailure)
+                return replayFailure;
         }
 
         return null;
     }
 
-    // An account's rescan takes the place of its last, so it begins no later than that one stands.
-    private async Task<Refusal?> RescanAsync(ulong from)
+    private Refusal? CountRestored(Outcome<RecoveredAccountReport> outcome, LedgerReplica replica)
     {
-        if (await deposits.FindWatchAsync(chain.Id, CancellationToken.None) is not { } watch)
-            return null;
-        from = Math.Min(from, watch.RescanOf(row.Account.Name)?.Next ?? watch.Tip.Number);
-        var begun = await grains.GetGrain<IChainWatcherGrain>(chain.Id).WatchAsync(row.Account, from, CancellationToken.None);
-        return begun.Refusal?.ToRefusal();
-    }
-
-    private Refusal? Count(Outcome<RecoveredAccountReport> taken, LedgerReplica draft)
-    {
-        if (!taken.Is(out var more, out var refusal) || more is { Sent: 0, Dropped: 0, Addresses: 0 })
+        if (!outcome.Is(out var restored, out var refusal))
             return refusal;
-        var before = draft.State.Refilled;
-        var (name, sent, dropped, addresses) = before?.Counts ?? new(row.Account.Name, 0, 0, 0);
-        var counts = new RecoveredAccountReport(name, sent + more.Sent, dropped + more.Dropped, addresses + more.Addresses);
-        draft.State = draft.State with { IsBehind = true, Refilled = new(before?.Noticed ?? time.GetUtcNow(), counts, IsComplete: false) };
+        if (restored is not { Sent: 0, Dropped: 0, Addresses: 0 })
+            replica.CountRestored(restored with { Name = row.Account.Name }, time.GetUtcNow());
         return null;
     }
 }

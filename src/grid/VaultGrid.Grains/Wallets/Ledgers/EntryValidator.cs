@@ -1,65 +1,70 @@
 namespace VaultGrid.Grains.Wallets;
 
-/// <summary>Compares notes that are about to be written with a database that has taken the whole ledger in.</summary>
-internal sealed class EntryValidator(IWalletStore store, IDepositStore deposits, AccountState row)
+/// <summary>Checks entries before they are appended, against a database that has applied the whole log.</summary>
+internal sealed class EntryValidator(IWalletStore store, IDepositReplay deposits, AccountState row)
 {
-    /// <summary>True where what a note tells of is stored in the account's own commits, and so goes back only with its row.</summary>
-    public static bool IsInRow(WalletNote note, WalletAccount account) =>
-        note is not (AddressNote or FreezeNote) && note.Account == account.Name;
+    /// <summary>True if the entry's effect is written in one transaction with the account's row, so that both roll back together.</summary>
+    public static bool IsSavedWithRow(WalletNote entry, WalletAccount account) =>
+        entry is not (AddressNote or FreezeNote) && entry.Account == account.Name;
 
-    /// <summary>True where the database still says what the notes say, and can't lose that without losing the draft.</summary>
-    public async Task<bool> StandAsync(List<WalletNote> notes, LedgerReplica draft)
+    /// <summary>True if the database still has the changes that the entries describe, and the replica is still current.</summary>
+    public async Task<bool> MatchDatabaseAsync(List<WalletNote> entries, LedgerReplica replica)
     {
-        var areInRow = notes.TrueForAll(note => IsInRow(note, row.Account));
-        if (!areInRow && !await row.SaveAsync(draft))
-            return false;
-        var payments = notes.OfType<PayoutNote>().SelectMany(note => note.Payments).ToList();
-        foreach (var noted in payments)
+        var areSavedWithRow = entries.TrueForAll(entry => IsSavedWithRow(entry, row.Account));
+        if (!areSavedWithRow)
         {
-            if (!(await FindAsync(noted)).Says(noted))
+            // After this save, a rollback that loses the other rows also changes the account's row, and so is noticed.
+            if (!await row.SaveAsync(replica))
                 return false;
         }
 
-        var addresses = notes.OfType<AddressNote>().ToList();
-        var issued = await deposits.FindIssuedAsync(row.Account.Name, addresses.Select(note => note.Reference), CancellationToken.None);
-        if (addresses.ExceptBy(issued.Select(AddressIssuer.NoteOf).Select(PlaceOf), PlaceOf).Any())
+        var payments = entries.OfType<PayoutNote>().SelectMany(entry => entry.Payments).ToList();
+        foreach (var logged in payments)
+        {
+            if (!(await FindAsync(logged)).Matches(logged))
+                return false;
+        }
+
+        var addresses = entries.OfType<AddressNote>().ToList();
+        var issued = await deposits.FindAddressesAsync(addresses.Select(entry => entry.Reference));
+        if (addresses.ExceptBy(issued.Select(AssignmentOf), AssignmentOf).Any())
             return false;
 
-        if ((await deposits.ForgottenFreezesAsync(notes)).Count > 0)
+        if ((await deposits.MissingFreezesAsync(entries)).Count > 0)
             return false;
 
-        // What was read from the database and not from memory counts only if that is still the draft's.
-        if (!areInRow || !payments.TrueForAll(row.IsUnderWay))
+        // Rows that were read from the database count only if the database was not rolled back meanwhile.
+        if (!areSavedWithRow || !payments.TrueForAll(row.IsUnderWay))
             await row.RefreshAsync();
-        return row.Has(draft);
+        return row.Has(replica);
 
-        static (string, uint) PlaceOf(AddressNote note) => (note.Reference, note.Index);
+        static (string, uint) AssignmentOf(AddressNote entry) => (entry.Reference, entry.Index);
     }
 
-    /// <summary>Those notes of a branch that was cut off, or late lines of the journal, which nothing since contradicts.</summary>
-    public async Task<List<WalletNote>> UncontestedAsync(List<WalletNote> notes)
+    /// <summary>Filters an orphaned branch's entries, or late journal lines, down to those that contradict no stored payment.</summary>
+    public async Task<List<WalletNote>> WithoutConflictsAsync(List<WalletNote> entries)
     {
-        var kept = notes.FindAll(note => note is not (TermNote or SeededNote));
-        foreach (var note in notes.OfType<PayoutNote>())
+        var kept = entries.FindAll(entry => entry is not (TermNote or SeededNote));
+        foreach (var entry in entries.OfType<PayoutNote>())
         {
-            foreach (var noted in note.Payments)
+            foreach (var logged in entry.Payments)
             {
-                if ((await FindAsync(noted))?.Contests(noted) is true)
-                    kept.Remove(note);
+                if ((await FindAsync(logged))?.ConflictsWith(logged) is true)
+                    kept.Remove(entry);
             }
         }
 
-        foreach (var line in notes.OfType<PaymentNote>())
+        foreach (var line in entries.OfType<PaymentNote>())
         {
-            if ((await store.FindPaymentAsync(line.Account, line.Id, CancellationToken.None))?.Contests(line) is true)
+            if ((await store.FindPaymentAsync(line.Account, line.Id, CancellationToken.None))?.ConflictsWith(line) is true)
                 kept.Remove(line);
         }
 
         return kept;
     }
 
-    private async ValueTask<Payment?> FindAsync(Payment noted) =>
-        noted.Account == row.Account.Name
-            ? await row.FindAsync(noted.Id)
-            : await store.FindPaymentAsync(noted.Account, noted.Id, CancellationToken.None);
+    private async ValueTask<Payment?> FindAsync(Payment logged) =>
+        logged.Account == row.Account.Name
+            ? await row.FindAsync(logged.Id)
+            : await store.FindPaymentAsync(logged.Account, logged.Id, CancellationToken.None);
 }

@@ -4,54 +4,57 @@ using VaultGrid.Grains.Enclaves;
 
 namespace VaultGrid.Grains.Wallets;
 
-/// <summary>Opens the accounts again whose ledgers the nodes have and the database doesn't know.</summary>
+/// <summary>Reopens accounts that the database has lost, from the first entries of their ledgers.</summary>
 internal sealed class ForgottenAccounts(IGrainFactory grains, IWalletStore store, IGrainStorageSerializer serializer)
 {
-    // Below every noted revision, so that the first sealed term replaces what one node alone has said.
-    private const int Hearsay = -1;
+    // Lower than any real revision, so that the replay overwrites an account definition that only one node has shown.
+    private const int UnconfirmedRevision = -1;
 
-    /// <summary>Null where the ledger's account is open now, or never came about.</summary>
+    /// <summary>Returns null if the ledger's account is open now, or if the ledger never got a valid first entry.</summary>
     public async Task<Refusal?> ReopenAsync(string ledger, IEnumerable<NodeId> holders)
     {
         if (await IsOpenAsync(ledger))
             return null;
 
-        Refusal? unread = null;
-        var openings = new List<LedgerRecord>();
+        Refusal? readFailure = null;
+        var firstEntries = new List<LedgerRecord>();
         foreach (var node in holders)
         {
             var read = await grains.Enclave(node).AskAsync(new AppendLedgerCall(ledger, default, []), CancellationToken.None);
             if (!read.Is(out var page, out _) || page.Next != default(LedgerPosition).Behind(page.Notes))
-                unread = new Refusal(RefusalCode.GridUnavailable, $"node {node} has the ledger {ledger}, and doesn't show it; try again");
-            else if (page.Notes.Select(LedgerSeals.Peek).FirstOrDefault(one => one?.Kind == LedgerRecordKind.Note) is { } opening)
+                readFailure = new Refusal(
+                    RefusalCode.GridUnavailable,
+                    $"node {node} has the ledger {ledger}, and doesn't show it; try again"
+                );
+            else if (page.Notes.Select(LedgerSeals.Peek).FirstOrDefault(one => one?.Kind == LedgerRecordKind.Entry) is { } first)
             {
-                if (openings.Exists(other => other.Bytes.Span.SequenceEqual(opening.Bytes.Span)) && OriginIn(opening, ledger) is { } agreed)
+                if (firstEntries.Exists(other => other.Bytes.Span.SequenceEqual(first.Bytes.Span)) && OriginIn(first, ledger) is { } agreed)
                     return await AddAsync(agreed);
-                openings.Add(opening);
+                firstEntries.Add(first);
             }
         }
 
-        return openings.Select(opening => OriginIn(opening, ledger)).OfType<WalletAccount>().FirstOrDefault() is { } origin
-            ? await AddAsync(origin with { Revision = Hearsay })
-            : unread;
+        if (firstEntries.Select(first => OriginIn(first, ledger)).OfType<WalletAccount>().FirstOrDefault() is not { } origin)
+            return readFailure;
+        return await AddAsync(origin with { Revision = UnconfirmedRevision });
     }
 
-    private WalletAccount? OriginIn(LedgerRecord opening, string ledger)
+    private WalletAccount? OriginIn(LedgerRecord first, string ledger)
     {
         try
         {
-            return opening.ToNote(serializer) is TermNote { Origin: { } origin } && origin.LedgerName() == ledger ? origin.Origin() : null;
+            return first.ToEntry(serializer) is TermNote { Origin: { } origin } && origin.LedgerName() == ledger ? origin.Origin() : null;
         }
         catch (Exception failure) when (!failure.MayPass())
         {
-            // A node may show any bytes, and the other accounts must not wait for them.
+            // A hostile node can return any bytes. An undecodable entry must not block the other accounts.
             return null;
         }
     }
 
     private async Task<Refusal?> AddAsync(WalletAccount origin)
     {
-        await store.AddAsync(origin with { Ledger = new() { IsBehind = true } }, origin.Place());
+        await store.AddAsync(origin with { Ledger = LedgerReplica.AwaitingReplay }, origin.Place());
         if (await IsOpenAsync(origin.LedgerName()))
             return null;
         var why = $"{AccountNote.Of(origin).Describe()}, and another account has its name or address by now: restore the database again";

@@ -1,6 +1,6 @@
 namespace VaultGrid.Grains.Wallets;
 
-/// <summary>Short ways to what the ledgers' classes ask often.</summary>
+/// <summary>Shorthands for the grain calls and store queries that concern ledgers.</summary>
 internal static class LedgerCalls
 {
     public static IWalletLedgersGrain Ledgers(this IGrainFactory grains) => grains.GetGrain<IWalletLedgersGrain>(IGridGrain.Key);
@@ -10,26 +10,36 @@ internal static class LedgerCalls
     public static Task<GridNodes> AttachedAsync(this IGrainFactory grains) =>
         grains.GetGrain<IGridGrain>(IGridGrain.Key).GetNodesAsync(CancellationToken.None);
 
-    /// <summary>An account, also if the database has forgotten it.</summary>
+    /// <summary>Finds an account, and reopens it from its ledger if the database has lost it.</summary>
     public static async Task<Outcome<WalletAccount>> FindAccountAsync(
         this IGrainFactory grains,
         IWalletStore store,
         string name,
         CancellationToken cancellationToken
-    ) =>
-        await store.FindAccountAsync(name, cancellationToken) is { } stored
-            ? stored
-            : (await grains.Ledgers().FindAsync(name, cancellationToken)).ToOutcome();
+    )
+    {
+        if (await store.FindAccountAsync(name, cancellationToken) is { } stored)
+            return stored;
+        return (await grains.Ledgers().FindAsync(name, cancellationToken)).ToOutcome();
+    }
 
-    /// <summary>To be asked before anything is decided by what the database says of an account. Null where it may go on.</summary>
+    /// <summary>Has an account replay its ledger. Call this before deciding by the account's rows, which may be from a backup.</summary>
     public static async Task<Refusal?> CatchUpAsync(this IGrainFactory grains, string account, CancellationToken cancellationToken) =>
         (await grains.Account(account).CatchUpAsync(cancellationToken)).Refusal?.ToRefusal();
 
-    /// <summary>Null where the notes are firm.</summary>
-    public static async Task<Refusal?> AppendToLedgerAsync(this IGrainFactory grains, WalletAccount account, IEnumerable<WalletNote> notes) =>
-        notes.ToImmutableArray() is [_, ..] some
-            ? (await grains.Account(account.Parent ?? account.Name).NoteAsync(some, CancellationToken.None)).Refusal?.ToRefusal()
-            : null;
+    /// <summary>Commits entries to the account's ledger, or to its parent's for a deposit address. Returns null on success.</summary>
+    public static async Task<Refusal?> AppendToLedgerAsync(
+        this IGrainFactory grains,
+        WalletAccount account,
+        IEnumerable<WalletNote> entries
+    )
+    {
+        var appended = entries.ToImmutableArray();
+        if (appended.IsEmpty)
+            return null;
+        var answer = await grains.Account(account.Parent ?? account.Name).NoteAsync(appended, CancellationToken.None);
+        return answer.Refusal?.ToRefusal();
+    }
 
     public static async Task<IReadOnlyList<LedgerRecord>> ListRecordsAsync(
         this IWalletStore store,
@@ -38,7 +48,7 @@ internal static class LedgerCalls
         int limit
     ) => [.. (await store.ListNotesAsync(ledger, from, limit, CancellationToken.None)).Select(bytes => LedgerRecord.Parse(bytes)!)];
 
-    /// <summary>All accounts but the hidden ones, in order of name.</summary>
+    /// <summary>All accounts in order of name, without the hidden accounts of deposit addresses.</summary>
     public static async IAsyncEnumerable<WalletAccount> AllAccountsAsync(this IWalletStore store)
     {
         const int Page = 500;

@@ -3,82 +3,94 @@ using Orleans.Storage;
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>
-/// Keeps one rule for an account: a note is written only by a database that has taken in every note before it. Work on the ledger takes
-/// turns, and goes on when its caller has stopped waiting. Used on the turns of one activation.
+/// Runs an account's ledger operations one at a time, so that an entry is appended only after the database has applied all earlier ones
+/// (SPEC.md, "Invariants", I9). An operation goes on after its caller has timed out. Not thread-safe: one activation owns it.
 /// </summary>
 internal sealed class LedgerCoordinator(
     AccountState row,
-    Func<LedgerReplica, ReplicatedLog> open,
+    Func<LedgerReplica, ReplicatedLog> openLog,
     LedgerHolders holders,
-    LedgerReplay refill,
-    EntryValidator check,
+    LedgerReplay replay,
+    EntryValidator validator,
     AccountJournal journal,
     TimeProvider time
 ) : ILedger
 {
-    private const int Tries = 4;
+    private const int MaxAttempts = 4;
 
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan CallerTimeout = TimeSpan.FromSeconds(10);
 
     private readonly GrainLock _lock = new();
+    private readonly SharedCall<Refusal?> _read = new();
+    private readonly SharedCall<Refusal?> _catchUp = new();
+    private readonly SharedCall<Refusal?> _maintenance = new();
     private ReplicatedLog? _log;
-    private Task<Refusal?>? _catchingUp;
-    private Task<Refusal?>? _tending;
 
-    /// <summary>Set while notes are being taken in.</summary>
+    /// <summary>How far the running replay has come; null if none is running.</summary>
     public RefillProgress? Progress =>
-        State.IsBehind && _catchingUp is { IsCompleted: false } ? new(State.Taken.Number, State.Tip.Number) : null;
+        State.IsBehind && _catchUp.Latest is { IsCompleted: false }
+            ? new(row.Replica.LastApplied.Number, row.Replica.LastEntry.Number)
+            : null;
 
     private LedgerState State => row.Replica.State;
 
     private WalletAccount Account => row.Account with { Ledger = State };
 
-    private SingleFlight<Refusal?> Reading => field ??= new(() => InTurnAsync(log => SettleAsync(log, leads: false)));
+    public Task<Refusal?> CatchUpAsync() => CatchUpAsync(CallerTimeout);
 
-    public Task<Refusal?> CatchUpAsync() => CatchUpAsync(Patience);
+    public async Task<Refusal?> CatchUpAsync(TimeSpan timeout)
+    {
+        if (row.Replica.IsCaughtUp && !State.IsMoving)
+            return null;
+        return await WaitAsync(_catchUp.RunAsync(ReadAsync, Freshness.InFlight), timeout);
+    }
 
-    public async Task<Refusal?> CatchUpAsync(TimeSpan patience) =>
-        row.Replica.IsRead && State is { IsBehind: false, IsMoving: false }
-            ? null
-            : await WithinAsync(UnderWay.Share(ref _catchingUp, Reading.AskAsync), patience);
+    public Task<Refusal?> ReadMajorityAsync() => WaitAsync(ReadAsync(), CallerTimeout);
 
-    public Task<Refusal?> ReadMajorityAsync() => WithinAsync(Reading.AskAsync(), Patience);
+    public async Task<Refusal?> AppendAsync(IEnumerable<WalletNote> entries)
+    {
+        var appended = entries.ToList();
+        if (appended.Count == 0)
+            return null;
+        return await WaitAsync(RunLockedAsync(log => ValidateAndAppendAsync(log, appended)), CallerTimeout);
+    }
 
-    public async Task<Refusal?> AppendAsync(IEnumerable<WalletNote> notes) =>
-        notes.ToList() is [_, ..] some ? await WithinAsync(InTurnAsync(log => WriteAsync(log, some)), Patience) : null;
-
-    /// <summary>Brings the database and all holders up to date, and hands the ledger over. Null too where that takes longer.</summary>
+    /// <summary>Catches the database and all holders up, and reconfigures if the holders have changed. A timeout is no refusal.</summary>
+    /// <param name="acceptsLacks">The operator's <c>--accept-lacks</c>: go on without a lost majority, and the entries it had.</param>
     public async Task<Refusal?> MaintainAsync(bool acceptsLacks)
     {
-        var tending = acceptsLacks ? AcceptAndTendAsync() : UnderWay.Share(ref _tending, MaintainAsync);
-        return await tending.EndsWithinAsync(Patience, time, CancellationToken.None) ? await tending : null;
-
-        async Task<Refusal?> AcceptAndTendAsync() => await InTurnAsync(AcceptLacksAsync) ?? await MaintainAsync();
+        var maintenance = acceptsLacks ? RecoverAndMaintainAsync() : _maintenance.RunAsync(RunMaintenanceAsync, Freshness.InFlight);
+        var hasEnded = await maintenance.EndsWithinAsync(CallerTimeout, time, CancellationToken.None);
+        return hasEnded ? await maintenance : null;
     }
 
-    /// <summary>Forgets what a repair has reported.</summary>
+    /// <summary>Clears the count of restored payments and addresses, once <c>wallet repair</c> has reported it.</summary>
     public async Task AcknowledgeAsync()
     {
-        if (State.Refilled is not { IsComplete: true })
-            return;
-        row.Replica.State = State with { Refilled = null };
-        await row.SaveAsync(row.Replica);
+        if (row.Replica.TryClearRestoredCount())
+            await row.SaveAsync(row.Replica);
     }
 
-    private async Task<Refusal?> WithinAsync(Task<Refusal?> work, TimeSpan patience) =>
-        await work.EndsWithinAsync(patience, time, CancellationToken.None) ? await work : LedgerRefusals.Busy(row.Account.Name, State);
+    private async Task<Refusal?> WaitAsync(Task<Refusal?> operation, TimeSpan timeout)
+    {
+        if (await operation.EndsWithinAsync(timeout, time, CancellationToken.None))
+            return await operation;
+        return State.IsBehind ? LedgerRefusals.CatchingUp(row.Account.Name, State) : LedgerRefusals.TimedOut(row.Account.Name);
+    }
 
-    private Task<Refusal?> InTurnAsync(Func<ReplicatedLog, Task<Refusal?>> work) =>
+    // Retries an operation that failed because another leader had written, or because the account's row had changed under it.
+    private Task<Refusal?> RunLockedAsync(Func<ReplicatedLog, Task<Refusal?>> operation) =>
         _lock.TakeAsync(async () =>
         {
-            for (var tried = 0; tried < Tries; tried++)
+            for (var attempt = 0; attempt < MaxAttempts; attempt++)
             {
                 if (!row.Has(row.Replica))
                     await row.RefreshAsync();
-                _log = _log?.Replica == row.Replica ? _log : open(row.Replica);
+                _log = _log?.Replica == row.Replica ? _log : openLog(row.Replica);
                 try
                 {
-                    if (await work(_log) is var refusal && (refusal is null || (!refusal.IsStale() && row.Has(_log.Replica))))
+                    var refusal = await operation(_log);
+                    if (refusal is null || (!refusal.IsStale() && row.Has(_log.Replica)))
                         return refusal;
                 }
                 catch (InconsistentStateException)
@@ -90,129 +102,195 @@ internal sealed class LedgerCoordinator(
             return LedgerRefusals.Stale;
         });
 
-    // Afterwards the database has all that is firm. The log exists, unless most holders are enclaves of 0.4.0.
-    private async Task<Refusal?> SettleAsync(ReplicatedLog log, bool leads)
+    // A read that began before the caller asked could miss an entry that another silo has just committed.
+    private Task<Refusal?> ReadAsync() =>
+        _read.RunAsync(() => RunLockedAsync(log => ReplayAsync(log, asLeader: false)), Freshness.StartedAfterNow);
+
+    // Applies all committed entries to the database. Afterwards the log exists, unless most holders only know the legacy journal.
+    private async Task<Refusal?> ReplayAsync(ReplicatedLog log, bool asLeader)
     {
-        if (!log.Exists && await BeginAsync(log) is { } unbegun)
-            return unbegun;
-        if (log.Exists && await refill.RunAsync(log, leads) is { } behind)
-            return behind;
-        if (!log.Exists && !(leads && log.Replica.IsRead) && await refill.FromJournalAsync(log.Replica) is { } unread)
-            return unread;
-        log.Replica.IsRead = true;
+        if (!log.Exists)
+        {
+            if (await DiscoverOrBootstrapAsync(log) is { } bootstrapFailure)
+                return bootstrapFailure;
+        }
+
+        if (log.Exists)
+        {
+            if (await replay.RunAsync(log, asLeader) is { } replayFailure)
+                return replayFailure;
+        }
+        else if (!asLeader || !log.Replica.HasReplayed)
+        {
+            if (await replay.RunFromJournalAsync(log.Replica) is { } journalFailure)
+                return journalFailure;
+        }
+
+        log.Replica.MarkReplayed();
         return row.Has(log.Replica) ? null : LedgerRefusals.Stale;
     }
 
-    private async Task<Refusal?> BeginAsync(ReplicatedLog log)
+    private async Task<Refusal?> DiscoverOrBootstrapAsync(ReplicatedLog log)
     {
-        var wanted = await holders.OfAsync(Account);
-        var round = await log.SearchAsync(wanted.Refusal is null ? wanted.Value : []);
+        var intended = await holders.OfAsync(Account);
+        var round = await log.DiscoverAsync(intended.Refusal is null ? intended.Value : []);
         if (log.Exists)
             return null;
-        if (log.Doubt is { } doubt)
-            return doubt;
-        if (!wanted.Is(out var nodes, out var refusal))
+
+        // An unverified file may be the ledger's last copy, so no empty ledger is bootstrapped beside it.
+        if (log.UnverifiedFile is { } unverified)
+            return unverified;
+        if (!intended.Is(out var nodes, out var refusal))
             return refusal;
 
-        var able = nodes.Intersect(round.Answered.Select(file => file.Node)).ToList();
-        if (Quorum.IsMajority(able.Count, nodes.Length))
-            return (await log.FoundAsync(nodes)).Refusal;
-        able.AddRange(nodes.Where(node => round.RefusalOf(node)?.Code == RefusalCode.InputUnsupported));
-        return Quorum.IsMajority(able.Count, nodes.Length) ? null : LedgerRefusals.NoMajority(row.Account.Name, nodes, able);
+        var answered = nodes.Intersect(round.Answered.Select(file => file.Node)).ToList();
+        if (Quorum.IsMajority(answered.Count, nodes.Length))
+            return (await log.BootstrapAsync(nodes)).Refusal;
+
+        // A majority that includes legacy enclaves goes on with the journal.
+        answered.AddRange(nodes.Where(round.IsLegacyEnclave));
+        return Quorum.IsMajority(answered.Count, nodes.Length) ? null : LedgerRefusals.NoMajority(row.Account.Name, nodes, answered);
     }
 
-    private async Task<Refusal?> WriteAsync(ReplicatedLog log, List<WalletNote> notes)
+    private async Task<Refusal?> ValidateAndAppendAsync(ReplicatedLog log, List<WalletNote> entries)
     {
-        if (await SettleAsync(log, leads: true) is { } refusal)
-            return refusal;
-        var ends = log.Exists && State.HasSettlementsDue(LedgerBacklog.SettlementsPerEntry) ? await row.ReadEndsAsync() : null;
-        if (!await check.StandAsync(notes, log.Replica))
+        if (await ReplayAsync(log, asLeader: true) is { } replayFailure)
+            return replayFailure;
+        DueSettlements? settlements = null;
+        if (log.Exists && State.HasSettlementsDue(LedgerBacklog.SettlementsPerEntry))
+            settlements = await row.ReadEndsAsync();
+        if (!await validator.MatchDatabaseAsync(entries, log.Replica))
             return LedgerRefusals.Stale;
         if (!log.Exists)
-            return await journal.WriteAsync(await holders.OrSeatedAsync(Account), notes);
-        var unnoted = await LedgerReplay.AppendKnownAsync(log, [.. ends?.Notes ?? [], .. notes]);
-        if (unnoted is null && ends is not null)
-            log.Replica.State = log.Replica.State.WithEndsNoted(ends);
-        return unnoted;
+            return await journal.WriteAsync(await holders.OrVotersAsync(Account), entries);
+
+        if (await LedgerReplay.AppendAppliedAsync(log, [.. settlements?.Entries ?? [], .. entries]) is { } appendFailure)
+            return appendFailure;
+        if (settlements is not null)
+            log.Replica.MarkSettlementsLogged(settlements);
+        return null;
     }
 
-    private async Task<Refusal?> MaintainAsync()
+    private async Task<Refusal?> RunMaintenanceAsync()
     {
         await row.RefreshAsync();
-        var refusal = await Reading.AskAsync() ?? (_log!.Exists ? await SpreadAsync() ?? await NoteBacklogAsync() : null);
+        var refusal = await MaintainLogAsync();
         if (State != row.Account.Ledger)
             await row.SaveAsync(row.Replica);
         return refusal;
     }
 
-    private async Task<Refusal?> NoteBacklogAsync()
+    private async Task<Refusal?> MaintainLogAsync()
+    {
+        if (await ReadAsync() is { } readFailure)
+            return readFailure;
+        if (!_log!.Exists)
+            return null;
+        if (await ReplicateToHoldersAsync() is { } replicationFailure)
+            return replicationFailure;
+        return await AppendBacklogAsync();
+    }
+
+    // Catches all holders up, and then makes them the voters. The copying runs outside the lock, so that payments go on meanwhile.
+    private async Task<Refusal?> ReplicateToHoldersAsync()
+    {
+        var nodes = await holders.OrVotersAsync(Account);
+        var applied = row.Replica.LastApplied;
+        var files = await _log!.SyncAsync(nodes);
+        if (!files.TrueForAll(IsCaughtUp))
+        {
+            if (await RunLockedAsync(log => ReplayAsync(log, asLeader: true)) is { } electionFailure)
+                return electionFailure;
+            files = await _log.SyncAsync(nodes);
+        }
+
+        var target = Reconfiguration.Target(nodes, files, State.Rosters);
+        var isTargetReady = Quorum.IsMajority(files.Count(IsCaughtUp), nodes.Length);
+        var reconfigures = isTargetReady && Reconfiguration.NextStep(State.Rosters, target) is not null;
+        if (reconfigures)
+        {
+            if (await RunLockedAsync(log => ReconfigureAsync(log, target)) is { } reconfigurationFailure)
+                return reconfigurationFailure;
+            await _log.SyncAsync(nodes);
+        }
+
+        var hasEntriesToApply = reconfigures || State is not { Strays: [], IsBehind: false };
+        if (!hasEntriesToApply)
+            return null;
+        return await ReadAsync();
+
+        bool IsCaughtUp(HolderFile file) => file.Label != 0 && !applied.IsAfter(file.Tip);
+    }
+
+    private async Task<Refusal?> ReconfigureAsync(ReplicatedLog log, Roster target)
+    {
+        if (await ReplayAsync(log, asLeader: false) is { } refusal)
+            return refusal;
+        return (await log.ReconfigureAsync(target)).Refusal;
+    }
+
+    private async Task<Refusal?> AppendBacklogAsync()
     {
         while (_log!.Exists && State.HasSettlementsDue(LedgerBacklog.SettlementsPerCall))
         {
-            if (await InTurnAsync(log => WriteAsync(log, [])) is { } refusal)
+            if (await RunLockedAsync(log => ValidateAndAppendAsync(log, [])) is { } refusal)
                 return refusal;
         }
 
-        return State.AwaitsLines && await journal.IsClosedAsync()
-            ? await InTurnAsync(async log => await SettleAsync(log, leads: true) ?? await refill.TakeLateLinesAsync(log))
-            : null;
+        if (!State.AwaitsLines || !await journal.IsFullyIndexedAsync())
+            return null;
+        return await RunLockedAsync(ImportLateLinesAsync);
     }
 
-    // Copies are made out of turn, so that payments go on beside them.
-    private async Task<Refusal?> SpreadAsync()
+    private async Task<Refusal?> ImportLateLinesAsync(ReplicatedLog log)
     {
-        var nodes = await holders.OrSeatedAsync(Account);
-        var taken = State.Taken;
-        var files = await _log!.VisitAsync(nodes);
-        if (!files.TrueForAll(IsCurrent))
-        {
-            if (await InTurnAsync(log => SettleAsync(log, leads: true)) is { } refusal)
-                return refusal;
-            files = await _log.VisitAsync(nodes);
-        }
-
-        var wanted = Quorum.RosterOf(nodes, files, State.Rosters);
-        var isDue = Quorum.IsMajority(files.Count(IsCurrent), nodes.Length) && Quorum.NextRosters(State.Rosters, wanted) is not null;
-        if (isDue && await InTurnAsync(HandOverAsync) is { } unmoved)
-            return unmoved;
-        if (isDue)
-            await _log.VisitAsync(nodes);
-        return isDue || State is not { Strays: [], IsBehind: false } ? await Reading.AskAsync() : null;
-
-        bool IsCurrent(HolderFile file) => file.Label != 0 && !taken.IsAfter(file.Tip);
-
-        async Task<Refusal?> HandOverAsync(ReplicatedLog log) =>
-            await SettleAsync(log, leads: false) ?? (await log.HandOverAsync(wanted)).Refusal;
+        if (await ReplayAsync(log, asLeader: true) is { } refusal)
+            return refusal;
+        return await replay.ImportLateLinesAsync(log);
     }
 
-    // Nothing is given up while a majority answers.
-    private async Task<Refusal?> AcceptLacksAsync(ReplicatedLog log)
+    private async Task<Refusal?> RecoverAndMaintainAsync()
     {
-        var lack = log.Exists ? (await log.ReadAsync()).Refusal : await BeginAsync(log);
-        if (lack.IsStale() || !row.Has(log.Replica))
+        if (await RunLockedAsync(ForceRecoveryAsync) is { } refusal)
+            return refusal;
+        return await RunMaintenanceAsync();
+    }
+
+    // Forces a bootstrap only if no majority answers, so that --accept-lacks gives up no entry of a healthy ledger.
+    private async Task<Refusal?> ForceRecoveryAsync(ReplicatedLog log)
+    {
+        Refusal? readFailure;
+        if (log.Exists)
+            readFailure = (await log.ReadAsync()).Refusal;
+        else
+            readFailure = await DiscoverOrBootstrapAsync(log);
+        if (readFailure.IsStale() || !row.Has(log.Replica))
             return LedgerRefusals.Stale;
-        await log.BelieveAsync();
-        if (lack is not null)
+
+        await log.TrustUnverifiedAsync();
+        if (readFailure is not null)
         {
-            if (await SurvivorsAsync(log) is not [_, ..] survivors)
-                return new Refusal(
-                    RefusalCode.GridUnavailable,
-                    $"no node answers that could hold the ledger of '{Account.Name}': start one"
-                );
-            await row.ChangeAccountAsync(account => ChainRules.Change(account, rule => rule with { IsDoubted = true }));
-            if ((await log.FoundAsync(survivors)).Refusal is { } unfounded)
-                return unfounded;
+            if (await BootstrapOnSurvivorsAsync(log) is { } bootstrapFailure)
+                return bootstrapFailure;
         }
 
-        return log.Exists ? await refill.RunAsync(log, leads: false, acceptsLacks: true) : null;
+        if (!log.Exists)
+            return null;
+        return await replay.RunAsync(log, asLeader: false, acceptsLoss: true);
     }
 
-    // The ledger of a key that is gone with its nodes goes to a cluster's members.
-    private async Task<ImmutableArray<NodeId>> SurvivorsAsync(ReplicatedLog log)
+    private async Task<Refusal?> BootstrapOnSurvivorsAsync(ReplicatedLog log)
     {
-        var files = await log.VisitAsync(await holders.OrSeatedAsync(Account));
-        if (files.Count == 0)
-            files = await log.VisitAsync(await holders.OrSeatedAsync(Account with { Key = null }));
-        return [.. files.Select(file => file.Node)];
+        var survivors = await log.SyncAsync(await holders.OrVotersAsync(Account));
+
+        // If all holders of the account's key are gone, a cluster's members take the ledger over.
+        if (survivors.Count == 0)
+            survivors = await log.SyncAsync(await holders.OrVotersAsync(Account with { Key = null }));
+        if (survivors.Count == 0)
+            return LedgerRefusals.NoSurvivor(Account.Name);
+
+        // Entries may be lost from here on, so the account must look on the chain for payments that the ledger lacks.
+        await row.ChangeAccountAsync(account => ChainRules.Change(account, rule => rule with { IsDoubted = true }));
+        return (await log.BootstrapAsync([.. survivors.Select(file => file.Node)])).Refusal;
     }
 }

@@ -1,51 +1,51 @@
 namespace VaultGrid.Grains.Wallets;
 
-/// <summary>Compares an account's row with what the nodes have said after it was read. Pure.</summary>
+/// <summary>Compares the ledger state in an account's row with the file ends that the nodes listed afterwards. Pure.</summary>
 internal sealed class LedgerHealth
 {
     private readonly LedgerState _state;
-    private readonly ImmutableArray<NodeId> _wanted;
+    private readonly ImmutableArray<NodeId> _intendedHolders;
     private readonly ImmutableArray<NodeId> _holders;
     private readonly List<HolderFile> _answered = [];
-    private readonly HashSet<NodeId> _moved = [];
+    private readonly HashSet<NodeId> _changedFiles = [];
 
-    public LedgerHealth(WalletAccount account, ImmutableArray<NodeId> wanted, LedgerListing listing)
+    public LedgerHealth(WalletAccount account, ImmutableArray<NodeId> intendedHolders, LedgerListing listing)
     {
         Account = account;
         _state = account.Ledger ?? new();
-        _wanted = wanted;
-        _holders = [.. wanted.Union(Quorum.NodesOf(_state.Rosters))];
+        _intendedHolders = intendedHolders;
+        _holders = [.. intendedHolders.Union(Quorum.NodesOf(_state.Rosters))];
         var ledger = account.LedgerName();
         foreach (var file in _holders.Select(_state.FileOf))
         {
             if (listing.EndOf(file.Node, ledger) is not { } end)
                 continue;
             var hasGrown = end.Count > file.Count;
-            _answered.Add(hasGrown || end == file.Position() ? file : file.Contradicted());
+            _answered.Add(hasGrown || end == file.Position() ? file : file.RolledBack());
             if (end != file.Position())
-                _moved.Add(file.Node);
+                _changedFiles.Add(file.Node);
         }
 
-        UsesJournal = _state.Rosters.IsEmpty && listing.HasOlderEnclaves && !Quorum.IsMajority(_answered.Count, wanted.Length);
-        HasLinesDue = _state.AwaitsLines && listing.HasAllNodes;
+        UsesJournal = _state.Rosters.IsEmpty && listing.HasLegacyEnclaves && !Quorum.IsMajority(_answered.Count, intendedHolders.Length);
+        CanImportLateLines = _state.AwaitsLines && listing.HasAllNodes;
     }
 
     public WalletAccount Account { get; }
 
-    /// <summary>True while enclaves of 0.4.0 keep its notes.</summary>
+    /// <summary>True while the account writes to the legacy journal, because too few of its holders support ledgers.</summary>
     public bool UsesJournal { get; }
 
-    /// <summary>True where the journals that its seeding lacked can be read now.</summary>
-    public bool HasLinesDue { get; }
+    /// <summary>True if the journals that were unreachable when the ledger was seeded can be read now.</summary>
+    public bool CanImportLateLines { get; }
 
-    /// <summary>True where the account has something to read, to copy or to hand over.</summary>
-    public bool IsDue =>
+    /// <summary>True if the account has entries to replay, append or replicate, or must reconfigure.</summary>
+    public bool NeedsMaintenance =>
         !UsesJournal
         && (
-            _moved.Count > 0
-            || !IsHandedOver
+            _changedFiles.Count > 0
+            || !HasTargetConfiguration
             || !HasMajority
-            || HasLinesDue
+            || CanImportLateLines
             || _state.HasSettlementsDue(LedgerBacklog.SettlementsPerCall)
             || _answered.Exists(Lags)
             || _state is not { IsBehind: false, IsMoving: false, Strays: [] }
@@ -53,19 +53,19 @@ internal sealed class LedgerHealth
 
     private bool HasMajority => Quorum.HasMajority(_state.Rosters, _answered, _ => true);
 
-    private bool IsHandedOver =>
+    private bool HasTargetConfiguration =>
         _state is { IsSeeded: true, Rosters.IsEmpty: false }
         && _answered.TrueForAll(file => file.Label != 0)
-        && Quorum.NextRosters(_state.Rosters, Quorum.RosterOf(_wanted, _answered, _state.Rosters)) is null;
+        && Reconfiguration.NextStep(_state.Rosters, Reconfiguration.Target(_intendedHolders, _answered, _state.Rosters)) is null;
 
-    /// <param name="trouble">What stopped the account when it last tried to catch up.</param>
-    public LedgerReport Report(Refusal? trouble)
+    /// <param name="failure">Why the ledger's last maintenance failed, if it did.</param>
+    public LedgerReport Report(Refusal? failure)
     {
         if (UsesJournal)
-            return new LedgerReport(Account.Name) { Waits = trouble?.Detail, IsHandedOver = true };
+            return new LedgerReport(Account.Name) { Waits = failure?.Detail, IsHandedOver = true };
 
-        var isRefilling = trouble is null && (_state.IsBehind || !_state.IsSeeded);
-        var waits = isRefilling ? LedgerRefusals.Busy(Account.Name, _state with { IsBehind = true }) : trouble;
+        var isReplaying = failure is null && (_state.IsBehind || !_state.IsSeeded);
+        var waits = isReplaying ? LedgerRefusals.CatchingUp(Account.Name, _state) : failure;
         if (waits is null && !HasMajority)
             waits = LedgerRefusals.NoMajority(Account.Name, _state.Rosters, _answered);
         return new LedgerReport(Account.Name)
@@ -73,12 +73,12 @@ internal sealed class LedgerHealth
             Waits = waits?.Detail,
             Holders = _holders,
             Lagging = [.. _holders.Except(_answered.Where(file => !Lags(file)).Select(file => file.Node))],
-            IsHandedOver = IsHandedOver,
-            Refill = isRefilling ? new RefillProgress(_state.Taken.Number, _state.Tip.Number) : null,
+            IsHandedOver = HasTargetConfiguration,
+            Refill = isReplaying ? new RefillProgress(_state.Taken.Number, _state.Tip.Number) : null,
         };
     }
 
-    // A payment doesn't wait for its last holder, whose position is stored with the next commit.
+    // A file that has grown isn't counted as lagging: the slowest holder's position is saved only with the account's next change.
     private bool Lags(HolderFile file) =>
-        file.Label == 0 || file.IsDoubted || (_state.Taken.IsAfter(file.Tip) && !_moved.Contains(file.Node));
+        file.Label == 0 || file.IsDoubted || (_state.Taken.IsAfter(file.Tip) && !_changedFiles.Contains(file.Node));
 }

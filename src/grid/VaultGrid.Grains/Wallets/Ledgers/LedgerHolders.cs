@@ -3,10 +3,10 @@ using VaultGrid.Grains.Sites;
 
 namespace VaultGrid.Grains.Wallets;
 
-/// <summary>Finds the nodes that are to hold an account's ledger, by the enclaves' records.</summary>
+/// <summary>Finds the nodes that should hold an account's ledger, according to the enclaves' records.</summary>
 internal sealed class LedgerHolders(IGrainFactory grains, MemberList members, OtherSites sites)
 {
-    /// <summary>Those at this site that hold its key; else its cluster's members. Refused where no record tells that now.</summary>
+    /// <summary>This site's holders of the account's key, or else its clusters' members. Refused if neither can be found out now.</summary>
     public async Task<Outcome<ImmutableArray<NodeId>>> OfAsync(WalletAccount account)
     {
         var clusters = account.Clusters;
@@ -24,13 +24,13 @@ internal sealed class LedgerHolders(IGrainFactory grains, MemberList members, Ot
         if (clusters.Any(attached.Contains))
             return await MembersAsync(clusters.Where(attached.Contains));
 
-        // Without a cluster here, it stays with the one that it has, or takes the first.
-        var seated = Quorum.NodesOf(account.Ledger?.Rosters ?? []).Select(node => node.Cluster);
-        return await MembersAsync(seated.Where(attached.Contains).Concat(attached).Take(1));
+        // If none of the account's clusters is at this site, the ledger stays with its voters' cluster, or goes to the first one.
+        var votingClusters = Quorum.NodesOf(account.Ledger?.Rosters ?? []).Select(node => node.Cluster);
+        return await MembersAsync(votingClusters.Where(attached.Contains).Concat(attached).Take(1));
     }
 
-    /// <summary>The same, or else those that hold it now.</summary>
-    public async Task<ImmutableArray<NodeId>> OrSeatedAsync(WalletAccount account) =>
+    /// <summary>The nodes that should hold the ledger or, if those can't be found out, its current voters.</summary>
+    public async Task<ImmutableArray<NodeId>> OrVotersAsync(WalletAccount account) =>
         (await OfAsync(account)).Is(out var holders, out _) ? holders : InOrder(Quorum.NodesOf(account.Ledger?.Rosters ?? []));
 
     private static ImmutableArray<NodeId> InOrder(IEnumerable<NodeId> nodes) =>

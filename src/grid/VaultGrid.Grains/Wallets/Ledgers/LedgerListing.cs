@@ -3,22 +3,27 @@ using VaultGrid.Grains.Enclaves;
 
 namespace VaultGrid.Grains.Wallets;
 
-/// <summary>What this site's nodes have just said about their ledgers. A node that was too slow is left out.</summary>
+/// <summary>The ledger files that this site's nodes have just listed. Nodes that timed out are left out.</summary>
 internal sealed class LedgerListing(GridNodes grid, Dictionary<NodeId, Outcome<Dictionary<string, LedgerPosition?>>> answers)
 {
-    /// <summary>True where an enclave of 0.4.0 is among them.</summary>
-    public bool HasOlderEnclaves => answers.Values.Any(answer => answer.Refusal?.Code == RefusalCode.InputUnsupported);
+    /// <summary>True if some node's enclave is too old to hold ledgers.</summary>
+    public bool HasLegacyEnclaves => answers.Values.Any(answer => answer.Refusal?.Code == RefusalCode.InputUnsupported);
 
     /// <summary>True where every node has listed its ledgers.</summary>
     public bool HasAllNodes => answers.Count(answer => answer.Value.Refusal is null) == grid.Nodes.Length;
 
-    /// <summary>True where no ledger was missed. Any two nodes may be a key's majority, and so is a cluster's only one.</summary>
+    /// <summary>
+    /// True if the silent nodes can't hide a ledger. Any two nodes may be a ledger's majority, as may a cluster's only node.
+    /// </summary>
     public bool IsComplete =>
         !grid.Nodes.IsEmpty
-        && grid.Nodes.Count(node => !HasSpoken(node)) <= 1
-        && grid.Nodes.GroupBy(node => node.Cluster).All(nodes => nodes.Any(HasSpoken));
+        && grid.Nodes.Count(node => !HasAnswered(node)) <= 1
+        && grid.Nodes.GroupBy(node => node.Cluster).All(nodes => nodes.Any(HasAnswered));
 
-    /// <summary>The accounts' ledgers, each with the nodes that have it. A made-up one comes too late to take a name.</summary>
+    /// <summary>
+    /// Each ledger with the nodes that list it. Ledgers that only one node lists come last, so that a forged one can't take a real
+    /// account's name.
+    /// </summary>
     public IEnumerable<IGrouping<string, NodeId>> Ledgers =>
         from answer in answers
         where answer.Value.Refusal is null
@@ -28,7 +33,7 @@ internal sealed class LedgerListing(GridNodes grid, Dictionary<NodeId, Outcome<D
         orderby holders.Count() == 1
         select holders;
 
-    /// <summary>All ledgers of a node, and where they end.</summary>
+    /// <summary>Lists a node's ledger files with their end positions.</summary>
     public static async Task<Outcome<Dictionary<string, LedgerPosition?>>> AskAsync(IGrainFactory grains, NodeId node)
     {
         var ends = new Dictionary<string, LedgerPosition?>();
@@ -43,11 +48,11 @@ internal sealed class LedgerListing(GridNodes grid, Dictionary<NodeId, Outcome<D
         }
     }
 
-    /// <summary>Null where the node doesn't tell, or its file is damaged.</summary>
+    /// <summary>The end of a node's ledger file. Null if the node didn't answer, or the file is damaged.</summary>
     public LedgerPosition? EndOf(NodeId node, string ledger) =>
         answers.TryGetValue(node, out var answer) && answer.Is(out var ends, out _)
             ? ends.GetValueOrDefault(ledger, default(LedgerPosition))
             : null;
 
-    private bool HasSpoken(NodeId node) => answers.TryGetValue(node, out var answer) && answer.Refusal?.Code.IsRetriable() is not true;
+    private bool HasAnswered(NodeId node) => answers.TryGetValue(node, out var answer) && answer.Refusal?.Code.IsRetriable() is not true;
 }

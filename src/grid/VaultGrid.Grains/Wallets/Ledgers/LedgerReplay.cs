@@ -1,128 +1,160 @@
 namespace VaultGrid.Grains.Wallets;
 
-/// <summary>Makes an account's database and its ledger say the same. Any part of it may be repeated.</summary>
-internal sealed class LedgerReplay(AccountState row, EntryApplier intake, EntryValidator check, AccountJournal journal, LedgerSeed seed)
+/// <summary>
+/// Applies committed entries to the database, and appends the history that the log lacks: the seed, orphaned branches and late journal
+/// lines. Every step is idempotent.
+/// </summary>
+internal sealed class LedgerReplay(
+    AccountState row,
+    EntryApplier applier,
+    EntryValidator validator,
+    AccountJournal journal,
+    LedgerSeed seed
+)
 {
-    /// <summary>Makes notes firm whose content the database has, behind all that it has taken.</summary>
-    public static async Task<Refusal?> AppendKnownAsync(ReplicatedLog log, IReadOnlyList<WalletNote> notes)
+    /// <summary>Commits entries whose effects the database already has. The caller leads, and has applied all earlier entries.</summary>
+    public static async Task<Refusal?> AppendAppliedAsync(ReplicatedLog log, IReadOnlyList<WalletNote> entries)
     {
-        if (!(await log.AppendAsync(notes)).Is(out var firm, out var refusal))
+        var appended = await log.AppendAsync(entries);
+        if (!appended.Is(out var committed, out var refusal))
             return refusal;
-        var own = notes.OfType<PayoutNote>().Where(note => AccountOrigin.OwnerOf(note.Account) == note.Account);
-        log.Replica.State = log.Replica.State.WithSignaturesNoted(own.SelectMany(note => note.Payments)) with { Taken = firm };
+        var ownPayouts = entries.OfType<PayoutNote>().Where(entry => AccountOrigin.OwnerOf(entry.Account) == entry.Account);
+        log.Replica.MarkSignaturesLogged(ownPayouts.SelectMany(entry => entry.Payments));
+        log.Replica.MarkApplied(committed);
         return null;
     }
 
-    /// <summary>Takes in and notes what only those nodes' journals had that were silent at the seeding. For the ledger's writer.</summary>
-    public async Task<Refusal?> TakeLateLinesAsync(ReplicatedLog log)
+    /// <summary>Brings the database up to the commit index.</summary>
+    /// <param name="log">The account's log.</param>
+    /// <param name="asLeader">True to become the leader, for an append. Otherwise a majority is read.</param>
+    /// <param name="acceptsLoss">True skips deposit addresses, sweeps and freezes that can never be restored.</param>
+    public async Task<Refusal?> RunAsync(ReplicatedLog log, bool asLeader, bool acceptsLoss = false)
     {
-        var draft = log.Replica;
-        var refusal = await journal.ReadAsync(draft, TakeAsync)
-            ?? await AppendKnownAsync(log, [new SeededNote { Account = row.Account.Name }]);
-        if (refusal is not null)
-            return refusal;
-        draft.State = draft.State with { AwaitsLines = false };
-        return await intake.FinishAsync(draft);
+        var replica = log.Replica;
+        var committed = await (asLeader ? log.LeadAsync() : log.ReadAsync());
+        if (await ApplyUpToAsync(log, committed, acceptsLoss) is { } applyFailure)
+            return applyFailure;
 
-        async Task<Refusal?> TakeAsync(List<WalletNote> page)
+        var term = await log.Tree.TermOfAsync(replica.LastApplied);
+        var hasNewDefinition = term.Origin.Revision < row.Account.Revision;
+        if (hasNewDefinition || replica.State is not { IsSeeded: true, Strays: [] })
         {
-            var lines = await check.UncontestedAsync(page);
-            if (await intake.TakeAsync(lines, draft, acceptsLacks: false) is { } untaken)
-                return untaken;
-            var notes = await seed.OfAsync(lines).ToListAsync();
-            return await row.SaveAsync(draft) ? await AppendKnownAsync(log, notes) : LedgerRefusals.Stale;
-        }
-    }
-
-    /// <param name="log">The ledger.</param>
-    /// <param name="leads">True to be its writer afterwards. Otherwise a majority is read.</param>
-    /// <param name="acceptsLacks">True passes over what can't be taken back.</param>
-    public async Task<Refusal?> RunAsync(ReplicatedLog log, bool leads, bool acceptsLacks = false)
-    {
-        var draft = log.Replica;
-        if (await TakeInAsync(log, await (leads ? log.LeadAsync() : log.ReadAsync()), acceptsLacks) is { } behind)
-            return behind;
-
-        var isRevised = (await log.Tree.TermOfAsync(draft.State.Taken)).Origin.Revision < row.Account.Revision;
-        if (isRevised || draft.State is not { IsSeeded: true, Strays: [] })
-        {
-            var refusal = await TakeInAsync(log, await log.LeadAsync(), acceptsLacks)
-                ?? await SeedAsync(log, acceptsLacks)
-                ?? await SalvageAsync(log, acceptsLacks);
-            if (refusal is not null)
-                return refusal;
+            if (await AppendMissingHistoryAsync(log, acceptsLoss) is { } appendFailure)
+                return appendFailure;
         }
 
-        return await intake.FinishAsync(draft);
+        return await applier.FinishAsync(replica);
     }
 
-    /// <summary>The same while enclaves of 0.4.0 keep the notes.</summary>
-    public async Task<Refusal?> FromJournalAsync(LedgerReplica draft) =>
-        await journal.TakeInAsync(draft, acceptsLacks: false) ?? await intake.FinishAsync(draft);
-
-    private async Task<Refusal?> TakeInAsync(ReplicatedLog log, Outcome<NotePlace> found, bool acceptsLacks)
+    /// <summary>Brings the database up to the legacy journal's end, for an account that has no ledger yet.</summary>
+    public async Task<Refusal?> RunFromJournalAsync(LedgerReplica replica)
     {
-        var draft = log.Replica;
-        if (!found.Is(out var firm, out var refusal) || firm == draft.State.Taken)
+        if (await journal.ReplayAsync(replica, acceptsLoss: false) is { } refusal)
             return refusal;
+        return await applier.FinishAsync(replica);
+    }
 
-        // The newest origin first: an account's earlier key may be gone.
-        var term = await log.Tree.TermOfAsync(firm);
+    /// <summary>As the leader, applies and appends the journal lines of nodes that were unreachable when the ledger was seeded.</summary>
+    public async Task<Refusal?> ImportLateLinesAsync(ReplicatedLog log)
+    {
+        if (await journal.ReadAsync(log.Replica, page => ImportLinesAsync(log, page)) is { } importFailure)
+            return importFailure;
+        if (await AppendAppliedAsync(log, [new SeededNote { Account = row.Account.Name }]) is { } appendFailure)
+            return appendFailure;
+        log.Replica.MarkJournalRead(isComplete: true);
+        return await applier.FinishAsync(log.Replica);
+    }
+
+    private async Task<Refusal?> ImportLinesAsync(ReplicatedLog log, List<WalletNote> page)
+    {
+        var lines = await validator.WithoutConflictsAsync(page);
+        if (await applier.ApplyAsync(lines, log.Replica, acceptsLoss: false) is { } refusal)
+            return refusal;
+        var entries = await seed.OfAsync(lines).ToListAsync();
+        return await AppendSeedAsync(log, entries);
+    }
+
+    private async Task<Refusal?> ApplyUpToAsync(ReplicatedLog log, Outcome<NotePlace> lastCommitted, bool acceptsLoss)
+    {
+        var replica = log.Replica;
+        if (!lastCommitted.Is(out var committed, out var refusal))
+            return refusal;
+        if (committed == replica.LastApplied)
+            return null;
+
+        // The account's newest definition is applied first, because the key that older entries used may be deleted.
+        var term = await log.Tree.TermOfAsync(committed);
         if (term.Origin.Revision > row.Account.Revision)
             await row.ChangeAccountAsync(account => account.With(term.Origin));
-        var way = await log.Tree.WayAsync(draft.State.Taken, firm);
-        if (way.LeavesStrays)
-            log.Tree.KeepStray(draft.State.Taken);
-        draft.State = draft.State with { Rosters = term.Rosters };
-        await foreach (var page in way.Pages)
+        var path = await log.Tree.PathAsync(replica.LastApplied, committed);
+        if (path.OrphansBranch)
+            replica.AddOrphanedBranch(replica.LastApplied);
+        replica.ApplyConfigurations(term.Rosters);
+        await foreach (var page in path.Pages)
         {
-            var notes = log.Tree.Open(page);
-            if (await intake.TakeAsync(notes, draft, acceptsLacks) is { } untaken)
-                return untaken;
-            draft.State = draft.State with { Taken = page[^1].Place };
-            if (notes.OfType<SeededNote>().LastOrDefault() is { } seeded)
-                draft.State = draft.State with { IsSeeded = true, AwaitsLines = seeded.AwaitsLines };
+            var entries = log.Tree.Decode(page);
+            if (await applier.ApplyAsync(entries, replica, acceptsLoss) is { } applyFailure)
+                return applyFailure;
+            replica.MarkApplied(page[^1].Place);
+            if (entries.OfType<SeededNote>().LastOrDefault() is { } seeded)
+                replica.MarkSeeded(seeded);
         }
 
         return null;
     }
 
-    private async Task<Refusal?> SeedAsync(ReplicatedLog log, bool acceptsLacks)
+    private async Task<Refusal?> AppendMissingHistoryAsync(ReplicatedLog log, bool acceptsLoss)
     {
-        var draft = log.Replica;
-        if (draft.State.IsSeeded)
+        var committed = await log.LeadAsync();
+        if (await ApplyUpToAsync(log, committed, acceptsLoss) is { } applyFailure)
+            return applyFailure;
+        if (await SeedAsync(log, acceptsLoss) is { } seedFailure)
+            return seedFailure;
+        return await SalvageOrphanedBranchesAsync(log, acceptsLoss);
+    }
+
+    private async Task<Refusal?> SeedAsync(ReplicatedLog log, bool acceptsLoss)
+    {
+        var replica = log.Replica;
+        if (replica.State.IsSeeded)
             return null;
-        draft.State = draft.State with { IsBehind = true };
-        if (await journal.TakeInAsync(draft, acceptsLacks) is { } unread)
-            return unread;
-        var last = new SeededNote { Account = row.Account.Name, AwaitsLines = draft.State.AwaitsLines };
-        await foreach (var notes in seed.OfAsync(row.Account).Append(last).Chunk(EntryTree.PageLength))
+        replica.MarkBehind();
+        if (await journal.ReplayAsync(replica, acceptsLoss) is { } journalFailure)
+            return journalFailure;
+        var last = new SeededNote { Account = row.Account.Name, AwaitsLines = replica.State.AwaitsLines };
+        await foreach (var entries in seed.OfAsync(row.Account).Append(last).Chunk(EntryTree.PageLength))
         {
-            // The commit shows that the database has not gone back while they were read.
-            if (!await row.SaveAsync(draft))
-                return LedgerRefusals.Stale;
-            if (await AppendKnownAsync(log, notes) is { } refusal)
-                return refusal;
+            if (await AppendSeedAsync(log, entries) is { } appendFailure)
+                return appendFailure;
         }
 
-        draft.State = draft.State with { IsSeeded = true };
+        replica.MarkSeeded(last);
         return null;
     }
 
-    // A holder that was given up has come back. What only it knows is noted again, unless the account has decided otherwise since.
-    private async Task<Refusal?> SalvageAsync(ReplicatedLog log, bool acceptsLacks)
+    private async Task<Refusal?> AppendSeedAsync(ReplicatedLog log, IReadOnlyList<WalletNote> entries)
     {
-        var draft = log.Replica;
-        foreach (var stray in draft.State.Strays)
+        // A successful save proves that the database was not rolled back while the entries were read from it.
+        if (!await row.SaveAsync(log.Replica))
+            return LedgerRefusals.Stale;
+        return await AppendAppliedAsync(log, entries);
+    }
+
+    // Appends the entries that a forced bootstrap cut off again, unless the account has since decided their payments differently.
+    private async Task<Refusal?> SalvageOrphanedBranchesAsync(ReplicatedLog log, bool acceptsLoss)
+    {
+        foreach (var branch in log.Replica.State.Strays)
         {
-            await foreach (var page in (await log.Tree.WayAsync(draft.State.Taken, stray)).Pages)
+            var path = await log.Tree.PathAsync(log.Replica.LastApplied, branch);
+            await foreach (var page in path.Pages)
             {
-                var notes = await check.UncontestedAsync(log.Tree.Open(page));
-                if (await TakeInAsync(log, await log.AppendAsync(notes), acceptsLacks) is { } refusal)
+                var entries = await validator.WithoutConflictsAsync(log.Tree.Decode(page));
+                var committed = await log.AppendAsync(entries);
+                if (await ApplyUpToAsync(log, committed, acceptsLoss) is { } refusal)
                     return refusal;
             }
 
-            draft.State = draft.State with { Strays = draft.State.Strays.Remove(stray) };
+            log.Replica.MarkBranchSalvaged(branch);
         }
 
         return null;

@@ -1,7 +1,7 @@
 namespace VaultGrid.Grains.Wallets;
 
-/// <summary>The notes of all that an account did before it had a ledger, read from the database.</summary>
-internal sealed class LedgerSeed(IWalletStore store, IDepositStore deposits)
+/// <summary>Builds a new ledger's first entries from the database: the account's earlier payments, freezes and deposit addresses.</summary>
+internal sealed class LedgerSeed(IWalletStore store, IDepositReplay deposits)
 {
     private const int Page = 256;
 
@@ -9,30 +9,21 @@ internal sealed class LedgerSeed(IWalletStore store, IDepositStore deposits)
 
     public async IAsyncEnumerable<WalletNote> OfAsync(WalletAccount account)
     {
-        await foreach (var note in PaymentsAsync(account))
-            yield return note;
-        foreach (
-            var frozen in await deposits.ListScreenedAsync(account.Name, ScreeningState.Frozen, null, long.MaxValue, int.MaxValue, Never)
-        )
-            yield return new FreezeNote { Account = account.Name, Deposit = frozen };
-        for (
-            var after = "";
-            await deposits.ListAddressesAsync(account.Name, after, Page, Never) is [.., var last] page;
-            after = last.Reference!
-        )
+        await foreach (var entry in PaymentsAsync(account))
+            yield return entry;
+        foreach (var freeze in await deposits.ListFreezesAsync())
+            yield return freeze;
+        await foreach (var address in deposits.ListAddressesAsync())
         {
-            foreach (var address in page.Select(AddressIssuer.NoteOf))
-            {
-                yield return address;
-                if (await store.FindAccountAsync(WalletNames.OfDepositAddress(account.Name, address.Index), Never) is not { } payer)
-                    continue;
-                await foreach (var note in PaymentsAsync(payer))
-                    yield return note;
-            }
+            yield return address;
+            if (await store.FindAccountAsync(WalletNames.OfDepositAddress(account.Name, address.Index), Never) is not { } sweepAccount)
+                continue;
+            await foreach (var entry in PaymentsAsync(sweepAccount))
+                yield return entry;
         }
     }
 
-    /// <summary>The same for what these lines of the journal are about.</summary>
+    /// <summary>Builds entries for the addresses and payments that these legacy journal lines name.</summary>
     public async IAsyncEnumerable<WalletNote> OfAsync(List<WalletNote> lines)
     {
         foreach (var address in lines.OfType<AddressNote>())
@@ -40,12 +31,12 @@ internal sealed class LedgerSeed(IWalletStore store, IDepositStore deposits)
         var writer = new PayoutEntries(store);
         foreach (var (account, id) in lines.OfType<PaymentNote>().Select(line => (line.Account, line.Id)).Distinct())
         {
-            await foreach (var note in NotesAsync((await store.FindPaymentAsync(account, id, Never)).StillStored(), writer))
-                yield return note;
+            await foreach (var entry in EntriesAsync((await store.FindPaymentAsync(account, id, Never)).StillStored(), writer))
+                yield return entry;
         }
     }
 
-    private static async IAsyncEnumerable<WalletNote> NotesAsync(Payment payment, PayoutEntries writer)
+    private static async IAsyncEnumerable<WalletNote> EntriesAsync(Payment payment, PayoutEntries writer)
     {
         if (payment.HasEnded())
             yield return await writer.OfAsync([payment]);
@@ -61,8 +52,8 @@ internal sealed class LedgerSeed(IWalletStore store, IDepositStore deposits)
             var newestFirst = await store.ListPaymentsAsync(account.Name, after + Page + 1, Page, Never);
             foreach (var payment in newestFirst.Where(payment => payment.Number > after).Reverse())
             {
-                await foreach (var note in NotesAsync(payment, writer))
-                    yield return note;
+                await foreach (var entry in EntriesAsync(payment, writer))
+                    yield return entry;
             }
         }
     }

@@ -1,9 +1,9 @@
 namespace VaultGrid.Grains.Wallets;
 
-/// <summary>Makes the notes of an account's payments.</summary>
+/// <summary>Builds the ledger entries for an account's payments.</summary>
 internal sealed class PayoutEntries(IWalletStore store)
 {
-    // The payouts of a batch follow each other, and its row is large.
+    // Caches the last batch: its row is large, and its payouts are logged one after another.
     private PayoutBatch? _batch;
 
     /// <param name="payments">A payment, or all that share a transaction.</param>

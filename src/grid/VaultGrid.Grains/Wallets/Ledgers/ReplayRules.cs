@@ -1,76 +1,85 @@
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>
-/// What a firm note makes of a stored payment. Its writer knew every note before it, so whatever it contradicts was never acted on. A
-/// database may meet a note again, also after later ones. Pure.
+/// How a committed entry changes a stored payment. The entry's leader had applied all earlier entries, so stored state that contradicts it
+/// was never acted on. An entry may be replayed again, even after later ones. Pure.
 /// </summary>
 internal static class ReplayRules
 {
-    /// <summary>The payment as it comes back from the note of one of its transactions.</summary>
+    /// <summary>The payment as the entry for one of its transactions records it: with only that signed transaction.</summary>
     public static Payment AsSent(this Payment payment, string hash) =>
         (payment with { Versions = [], LostEnds = [] }).RecoveredAsSent(payment.Nonce, payment.Versions.Where(one => one.Hash == hash));
 
-    /// <summary>True for a drop whose note is not firm yet.</summary>
+    /// <summary>True for a dropped payment whose entry is not committed yet, so that callers must not hear of the drop.</summary>
     public static bool IsUntold(this WalletAccount account, Payment payment) =>
         payment.State == PaymentState.Dropped && account.Untold.Contains(new(payment.Id, payment.Number));
 
-    /// <summary>True where a caller takes its id for unpaid: it may refund a free one, and send what its own key signs.</summary>
+    /// <summary>
+    /// True if showing the payment tells a caller that the id is unpaid: the caller may then refund it, or sign and send it.
+    /// </summary>
     public static bool SaysUnpaid(this WalletAccount account, Payment payment) =>
         payment.FreesId || (account.Key is null && payment.NeedsCaller());
 
-    /// <summary>True where the stored payment is what the note tells of.</summary>
-    public static bool Says(this Payment? stored, Payment noted) =>
-        noted.State == PaymentState.Dropped
-            ? stored is { State: PaymentState.Dropped } && stored.Number == noted.Number && stored.FateOfDropped() == noted.FateOfDropped()
-            : stored is { State: not PaymentState.Dropped } && !Unknown(stored, noted).Any();
+    /// <summary>True if the stored payment has the entry's drop, or all of the entry's signed transactions.</summary>
+    public static bool Matches(this Payment? stored, Payment logged) =>
+        logged.State == PaymentState.Dropped
+            ? stored is { State: PaymentState.Dropped }
+                && stored.Number == logged.Number
+                && stored.FateOfDropped() == logged.FateOfDropped()
+            : stored is { State: not PaymentState.Dropped } && !MissingTransactions(stored, logged).Any();
 
-    /// <summary>True where the id has been signed for or ended otherwise.</summary>
-    public static bool Contests(this Payment stored, Payment noted) =>
+    /// <summary>True if the id has ended differently than the entry says, or was signed with another nonce or other coins.</summary>
+    public static bool ConflictsWith(this Payment stored, Payment logged) =>
         stored is { FreesId: false }
         && (stored.HasEnded() || stored.LastSigned() is not null)
-        && !stored.Says(noted)
-        && !SharesPlace(stored, noted);
+        && !stored.Matches(logged)
+        && !SharesNonceOrCoins(stored, logged);
 
-    /// <summary>The payment after the note; null where it stays as it is.</summary>
-    public static Payment? After(Payment? stored, Payment noted)
+    /// <summary>The payment after applying a payout entry; null if nothing changes.</summary>
+    public static Payment? After(Payment? stored, Payment logged)
     {
         if (stored is null)
-            return noted;
+            return logged;
 
-        // Its block may have been lost since, and a replacement sent.
-        if (stored.Receipt is not null && !SharesPlace(stored, noted))
+        // A mined payment only takes replacements of its own transaction, which may have been sent after a reorg.
+        if (stored.Receipt is not null && !SharesNonceOrCoins(stored, logged))
             return null;
-        if (noted.State == PaymentState.Dropped)
-            return IsEndedBy(stored, noted) ? noted : null;
-        if (!Unknown(stored, noted).Any() && (stored.State != PaymentState.Dropped || stored.IsAbandoned))
+        if (logged.State == PaymentState.Dropped)
+            return IsEndedBy(stored, logged) ? logged : null;
+        if (!MissingTransactions(stored, logged).Any() && (stored.State != PaymentState.Dropped || stored.IsAbandoned))
             return null;
-        return SharesPlace(stored, noted) ? stored.RecoveredAsSent(noted.Nonce, Unknown(stored, noted)) : noted;
+        return SharesNonceOrCoins(stored, logged) ? stored.RecoveredAsSent(logged.Nonce, MissingTransactions(stored, logged)) : logged;
     }
 
-    /// <summary>The payment after an <see cref="EndsNote"/>, with the bytes that it has; null where it stays as it is.</summary>
-    public static Payment? AfterEnd(Payment? stored, Payment noted)
+    /// <summary>The payment after applying a settlement entry, keeping its stored signed bytes; null if nothing changes.</summary>
+    public static Payment? AfterSettlement(Payment? stored, Payment logged)
     {
-        if (stored is null || stored.State == PaymentState.Dropped || stored.SettlementRevision() >= noted.SettlementRevision())
+        if (stored is null || stored.State == PaymentState.Dropped || stored.SettlementRevision() >= logged.SettlementRevision())
             return null;
-        var signed = noted.Versions.Where(version => version.Hash is not null).ToList();
+        var signed = logged.Versions.Where(version => version.Hash is not null).ToList();
         if (!signed.Exists(version => stored.HasTransaction(version.Hash!)))
             return null;
         var versions = signed.Select(version => stored.Versions.FirstOrDefault(own => own.Hash == version.Hash) ?? version);
-        return noted with { Number = stored.Number, Batch = stored.Batch, Versions = [.. versions, .. Unknown(noted, stored)] };
+        return logged with
+        {
+            Number = stored.Number,
+            Batch = stored.Batch,
+            Versions = [.. versions, .. MissingTransactions(logged, stored)],
+        };
     }
 
-    private static IEnumerable<PaymentVersion> Unknown(Payment stored, Payment noted) =>
-        noted.Versions.Where(version => version.Hash is not null && stored.Versions.All(known => known.Hash != version.Hash));
+    private static IEnumerable<PaymentVersion> MissingTransactions(Payment stored, Payment logged) =>
+        logged.Versions.Where(version => version.Hash is not null && stored.Versions.All(known => known.Hash != version.Hash));
 
-    // Their transactions exclude each other, so they are versions of one payment.
-    private static bool SharesPlace(Payment stored, Payment noted) =>
+    // At most one of the two payments' transactions can be mined, so they are versions of one payment.
+    private static bool SharesNonceOrCoins(Payment stored, Payment logged) =>
         !stored.HasEnded()
-        && !noted.HasEnded()
+        && !logged.HasEnded()
         && stored.LastSigned() is not null
-        && (stored.Order, stored.Nonce) == (noted.Order, noted.Nonce)
-        && (stored.Nonce is not null || stored.Ordered == noted.Ordered);
+        && (stored.Order, stored.Nonce) == (logged.Order, logged.Nonce)
+        && (stored.Nonce is not null || stored.Ordered == logged.Ordered);
 
-    // An id that was freed may have been ordered again.
+    // A drop that freed its id must not end a later order with the same id.
     private static bool IsEndedBy(Payment stored, Payment drop)
     {
         if (stored.State == PaymentState.Dropped)

@@ -3,7 +3,7 @@ using Orleans.Concurrency;
 
 namespace VaultGrid.Grains.Wallets;
 
-/// <summary>Surveys the ledgers as often as clusters are checked. It stores nothing, and no promise rests on it.</summary>
+/// <summary>Periodically finds the ledgers that need maintenance. The grain stores nothing, and no safety property depends on it.</summary>
 [Reentrant]
 internal sealed partial class WalletLedgersGrain(
     IWalletStore store,
@@ -16,22 +16,19 @@ internal sealed partial class WalletLedgersGrain(
     ILogger<WalletLedgersGrain> logger
 ) : Grain, IWalletLedgersGrain
 {
-    // Longer than an account waits for its holders, so that one answer tells how that ended.
-    private static readonly TimeSpan RepairPatience = TimeSpan.FromSeconds(12);
-    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(3);
-    private static readonly TimeSpan SlowIndexLife = TimeSpan.FromSeconds(30);
+    // Longer than an account's own timeout for its holders, so that one repair call can report the account's result.
+    private static readonly TimeSpan RepairTimeout = TimeSpan.FromSeconds(12);
+    private static readonly TimeSpan BriefWait = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan SlowIndexLifetime = TimeSpan.FromSeconds(30);
 
-    private readonly Dictionary<string, Refusal?> _troubles = [];
+    private readonly Dictionary<string, Refusal?> _lastFailures = [];
+    private readonly SharedCall<SurveyFindings> _survey = new();
+    private readonly SharedCall _maintenance = new();
+    private readonly SharedCall _indexing = new();
     private SurveyFindings? _last;
     private Task? _slowIndexing;
 
     private LedgerSurvey Survey => field ??= new(GrainFactory, store, holders, forgotten, options.Value.StatusTimeout, time);
-
-    private SingleFlight<SurveyFindings> Surveying => field ??= new(SurveyAsync);
-
-    private SingleFlight<bool> Tending => field ??= new(() => TendAsync(one => one.IsDue || IsUnread(one), acceptsLacks: false));
-
-    private SingleFlight<bool> Indexing => field ??= new(journal.UpdateAsync);
 
     public override Task OnActivateAsync(CancellationToken cancellationToken)
     {
@@ -43,25 +40,27 @@ internal sealed partial class WalletLedgersGrain(
     {
         if (!fresh && _last is not null)
             return ReportOf(_last);
-        var tending = Tending.AskAsync();
-        await tending.EndsWithinAsync(Moment, time, cancellationToken);
-        return ReportOf(tending.IsCompletedSuccessfully ? _last! : await Surveying.AskAsync());
+        var maintenance = MaintainDueAsync();
+        await maintenance.EndsWithinAsync(BriefWait, time, cancellationToken);
+        if (maintenance.IsCompletedSuccessfully)
+            return ReportOf(_last!);
+        return ReportOf(await SurveyAsync());
     }
 
     public async Task<Answer<WalletRepairReport>> RepairAsync(bool acceptsLacks, CancellationToken cancellationToken)
     {
-        var tending = Task.WhenAll(TendAsync(one => one.IsDue || one.UsesJournal, acceptsLacks), Indexing.AskAsync());
-        var hasEnded = await tending.EndsWithinAsync(RepairPatience, time, cancellationToken);
-        var found = await Surveying.AskAsync();
+        var maintenance = Task.WhenAll(MaintainAsync(one => one.NeedsMaintenance || one.UsesJournal, acceptsLacks), IndexAsync());
+        var hasEnded = await maintenance.EndsWithinAsync(RepairTimeout, time, cancellationToken);
+        var found = await SurveyAsync();
         var report = ReportOf(found);
         if (report.Accounts.FirstOrDefault(account => account.Refill is not null) is { } refilling)
             return new Refusal(RefusalCode.GridUnavailable, refilling.Waits!);
         if (hasEnded)
-            await tending;
+            await maintenance;
 
         List<string> waits = [.. report.Accounts.Select(account => account.Waits).OfType<string>()];
-        var unopened = (await journal.UnopenedAsync()).ConvertAll(JournalIndex.WayBackOf);
-        var refills = found.Standings.Select(one => one.Account.Ledger?.Refilled).OfType<Refilled>().ToList();
+        var unopened = (await journal.UnopenedAsync()).ConvertAll(JournalIndex.ReopenAdvice);
+        var refills = found.Ledgers.Select(one => one.Account.Ledger?.Refilled).OfType<Refilled>().ToList();
         foreach (var refill in refills.Where(_ => waits.Count == 0))
             await GrainFactory.Account(refill.Counts.Name).AcknowledgeRefillAsync(cancellationToken);
         return new WalletRepairReport(
@@ -80,8 +79,14 @@ internal sealed partial class WalletLedgersGrain(
         var listing = await Survey.ListAsync();
         if (await ReopenAsync(listing, ledger => AccountOrigin.AccountOf(ledger) == owner) is { } unopened)
             return unopened;
-        if (owner != account && (await GrainFactory.Account(owner).ConfirmAsync(cancellationToken)).Refusal is { } unread)
-            return unread.ToRefusal();
+        if (owner != account)
+        {
+            // Replaying the parent's ledger reopens the hidden accounts of its deposit addresses.
+            var read = await GrainFactory.Account(owner).ConfirmAsync(cancellationToken);
+            if (read.Refusal is { } readFailure)
+                return readFailure.ToRefusal();
+        }
+
         if (await store.FindAccountAsync(account, cancellationToken) is { } found)
             return found;
         if (!listing.IsComplete)
@@ -92,30 +97,39 @@ internal sealed partial class WalletLedgersGrain(
         if ((await IndexJournalAsync(cancellationToken)).Refusal is { } unindexed)
             return unindexed.ToRefusal();
         return (await journal.UnopenedAsync()).Find(noted => noted.Account == owner) is { } lost
-            ? new Refusal(RefusalCode.GridUnavailable, JournalIndex.WayBackOf(lost))
+            ? new Refusal(RefusalCode.GridUnavailable, JournalIndex.ReopenAdvice(lost))
             : WalletRefusals.NoAccount(account);
     }
 
     public async Task<Answer<Nothing>> RecallAsync(WalletAccount account, CancellationToken cancellationToken)
     {
         var suffix = account.LedgerSuffix();
-        var refusal = await ReopenAsync(await Survey.ListAsync(), IsRival)
-            ?? (await IndexJournalAsync(cancellationToken)).Refusal?.ToRefusal()
-            ?? await journal.CheckAsync(AccountNote.Of(account));
+        var listing = await Survey.ListAsync();
+        if (await ReopenAsync(listing, HasSameNameOrAddress) is { } reopenFailure)
+            return reopenFailure;
+        var indexed = await IndexJournalAsync(cancellationToken);
+        if (indexed.Refusal is { } indexFailure)
+            return indexFailure.ToRefusal();
+        var refusal = await journal.CheckAsync(AccountNote.Of(account));
         return refusal is null ? Nothing.Value : refusal;
 
-        bool IsRival(string ledger) => AccountOrigin.AccountOf(ledger) == account.Name || ledger.EndsWith(suffix, StringComparison.Ordinal);
+        bool HasSameNameOrAddress(string ledger) =>
+            AccountOrigin.AccountOf(ledger) == account.Name || ledger.EndsWith(suffix, StringComparison.Ordinal);
     }
 
     public async Task<Answer<Nothing>> IndexJournalAsync(CancellationToken cancellationToken)
     {
         if (_slowIndexing is null)
         {
-            var indexing = Indexing.AskAsync();
-            if (await indexing.EndsWithinAsync(RepairPatience, time, cancellationToken) && await indexing)
+            var indexing = IndexAsync();
+            if (await indexing.EndsWithinAsync(RepairTimeout, time, cancellationToken))
+            {
+                await indexing;
                 return Nothing.Value;
+            }
+
             if (_slowIndexing is null)
-                _ = KeepAsync(indexing);
+                _ = RememberSlowIndexingAsync(indexing);
         }
 
         return _slowIndexing is { IsCompletedSuccessfully: true }
@@ -123,35 +137,52 @@ internal sealed partial class WalletLedgersGrain(
             : new Refusal(RefusalCode.GridUnavailable, "the wallet is reading the audit logs for notes of 0.4.0; repeat the call");
     }
 
-    // While a node hangs, no reading ends within a caller's patience. So a slow one counts for those who come back for it.
-    private async Task KeepAsync(Task indexing)
+    // While a node hangs, every indexing run outlasts its caller's timeout. So a slow run's result is kept for callers who retry.
+    private async Task RememberSlowIndexingAsync(Task indexing)
     {
         _slowIndexing = indexing;
         await indexing.EndsWithinAsync(Timeout.InfiniteTimeSpan, time, CancellationToken.None);
         if (indexing.IsCompletedSuccessfully)
-            await Task.Delay(SlowIndexLife, time);
+            await Task.Delay(SlowIndexLifetime, time);
         _slowIndexing = null;
     }
 
-    // Nothing shows whether the audit logs have news for it, so it looks once after each start.
-    private bool IsUnread(LedgerHealth standing) =>
-        standing.UsesJournal && !(_troubles.TryGetValue(standing.Account.Name, out var trouble) && trouble is null);
+    // A listing doesn't show new journal lines, so an account on the legacy journal replays it once after each activation.
+    private bool HasUnreadJournal(LedgerHealth ledger) =>
+        ledger.UsesJournal && !(_lastFailures.TryGetValue(ledger.Account.Name, out var failure) && failure is null);
 
     private LedgersReport ReportOf(SurveyFindings found) =>
         new(
             [
-                .. found.Standings.Select(one =>
-                    one.Report(one.IsDue || one.UsesJournal ? _troubles.GetValueOrDefault(one.Account.Name) : null)
+                .. found.Ledgers.Select(one =>
+                    one.Report(one.NeedsMaintenance || one.UsesJournal ? _lastFailures.GetValueOrDefault(one.Account.Name) : null)
                 ),
             ],
-            found.Lacks
+            found.ReopenFailures
         );
 
-    private async Task<SurveyFindings> SurveyAsync() => _last = chains.All.IsEmpty ? new([], []) : await Survey.RunAsync();
+    private Task IndexAsync() => _indexing.RunAsync(journal.UpdateAsync, Freshness.StartedAfterNow);
 
-    private async Task<Refusal?> ReopenAsync(LedgerListing listing, Func<string, bool> isMeant)
+    private Task MaintainDueAsync() =>
+        _maintenance.RunAsync(
+            () => MaintainAsync(one => one.NeedsMaintenance || HasUnreadJournal(one), acceptsLacks: false),
+            Freshness.StartedAfterNow
+        );
+
+    private Task<SurveyFindings> SurveyAsync() => _survey.RunAsync(RunSurveyAsync, Freshness.StartedAfterNow);
+
+    private async Task<SurveyFindings> RunSurveyAsync()
     {
-        foreach (var ledger in listing.Ledgers.Where(ledger => isMeant(ledger.Key)))
+        if (chains.All.IsEmpty)
+            _last = new([], []);
+        else
+            _last = await Survey.RunAsync();
+        return _last;
+    }
+
+    private async Task<Refusal?> ReopenAsync(LedgerListing listing, Func<string, bool> matches)
+    {
+        foreach (var ledger in listing.Ledgers.Where(ledger => matches(ledger.Key)))
         {
             if (await forgotten.ReopenAsync(ledger.Key, ledger) is { } refusal)
                 return refusal;
@@ -164,11 +195,11 @@ internal sealed partial class WalletLedgersGrain(
     {
         try
         {
-            await Tending.AskAsync();
+            await MaintainDueAsync();
         }
         catch (SiloUnavailableException)
         {
-            // This silo is stopping, and the next goes on.
+            // This silo is stopping. The grain's next activation takes over.
         }
         catch (Exception exception) when (exception.MayPass())
         {
@@ -176,35 +207,34 @@ internal sealed partial class WalletLedgersGrain(
         }
     }
 
-    private async Task<bool> TendAsync(Func<LedgerHealth, bool> isDue, bool acceptsLacks)
+    private async Task MaintainAsync(Func<LedgerHealth, bool> isDue, bool acceptsLacks)
     {
-        var due = (await Surveying.AskAsync()).Standings.Where(isDue).ToList();
-        if (due.Exists(one => one.HasLinesDue))
-            await Indexing.AskAsync().EndsWithinAsync(Moment, time, CancellationToken.None);
+        var due = (await SurveyAsync()).Ledgers.Where(isDue).ToList();
+        if (due.Exists(one => one.CanImportLateLines))
+            await IndexAsync().EndsWithinAsync(BriefWait, time, CancellationToken.None);
         foreach (var some in due.Chunk(WalletLimits.Questions))
-            await Task.WhenAll(some.Select(one => TendAsync(one.Account.Name, acceptsLacks)));
+            await Task.WhenAll(some.Select(one => MaintainAsync(one.Account.Name, acceptsLacks)));
         if (due.Count > 0)
-            await Surveying.AskAsync();
-        return true;
+            await SurveyAsync();
     }
 
-    private async Task TendAsync(string account, bool acceptsLacks)
+    private async Task MaintainAsync(string account, bool acceptsLacks)
     {
-        Refusal? trouble;
+        Refusal? failure;
         try
         {
-            trouble = (await GrainFactory.Account(account).TendLedgerAsync(acceptsLacks, CancellationToken.None)).Refusal?.ToRefusal();
+            failure = (await GrainFactory.Account(account).TendLedgerAsync(acceptsLacks, CancellationToken.None)).Refusal?.ToRefusal();
         }
         catch (Exception exception) when (exception is not OperationCanceledException && !exception.MayPass())
         {
-            // Such as a note that can't be read. The other accounts must not wait for it.
+            // One account's permanent fault, such as an undecodable entry, must not block the other accounts.
             LogInterrupted(logger, exception);
-            trouble = new Refusal(RefusalCode.GridUnavailable, $"'{account}' fails to read its ledger: see the silo's log");
+            failure = new Refusal(RefusalCode.GridUnavailable, $"'{account}' fails to read its ledger: see the silo's log");
         }
 
-        if (trouble is not null && trouble != _troubles.GetValueOrDefault(account))
-            LogWaits(logger, account, trouble.Detail);
-        _troubles[account] = trouble;
+        if (failure is not null && failure != _lastFailures.GetValueOrDefault(account))
+            LogWaits(logger, account, failure.Detail);
+        _lastFailures[account] = failure;
     }
 
     [LoggerMessage(EventId = 7105, Level = LogLevel.Warning, Message = "Account {Account} pays nothing now: {Why}")]

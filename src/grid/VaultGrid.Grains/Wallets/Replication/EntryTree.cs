@@ -2,35 +2,41 @@ using Orleans.Storage;
 
 namespace VaultGrid.Grains.Wallets;
 
-/// <summary>All known notes of a ledger. Each term branches off an earlier note, and the log is the way to the tip.</summary>
-internal sealed class EntryTree(ILogHost home, LedgerReplica draft, IGrainStorageSerializer serializer)
+/// <summary>
+/// All known entries of a ledger, saved or not. Nothing is truncated: each term branches off an earlier entry, and the log is the path from
+/// the root to the newest entry.
+/// </summary>
+internal sealed class EntryTree(ILogHost host, LedgerReplica replica, IGrainStorageSerializer serializer)
 {
     public const int PageLength = 256;
 
     private readonly Dictionary<long, TermNote> _terms = [];
 
-    public async ValueTask<TermNote> TermOfAsync(NotePlace note)
+    /// <summary>The first entry of an entry's term, which names the term's predecessor and configurations.</summary>
+    public async ValueTask<TermNote> TermOfAsync(NotePlace entry)
     {
-        if (_terms.TryGetValue(note.Term, out var known))
+        if (_terms.TryGetValue(entry.Term, out var known))
             return known;
-        var unsaved = draft.Unsaved.Values.Where(record => record.Value == note.Term).MinBy(record => record.Number);
-        var first = await home.ListAsync(note with { Number = 0 }, 1) is [var stored] ? stored : unsaved;
-        return _terms[note.Term] = (first?.ToNote(serializer) as TermNote).StillStored();
+        var unsaved = replica.Unsaved.Values.Where(record => record.Value == entry.Term).MinBy(record => record.Number);
+        var saved = await host.ListAsync(entry with { Number = 0 }, 1);
+        var first = saved is [var stored] ? stored : unsaved;
+        return _terms[entry.Term] = (first?.ToEntry(serializer) as TermNote).StillStored();
     }
 
-    public async ValueTask<ImmutableArray<Roster>> RostersAtAsync(NotePlace note) =>
-        note == NotePlace.Start ? [] : (await TermOfAsync(note)).Rosters;
+    /// <summary>As in Raft, a configuration is in force from its entry on, committed or not.</summary>
+    public async ValueTask<ImmutableArray<Roster>> ConfigurationsAtAsync(NotePlace entry) =>
+        entry == NotePlace.Start ? [] : (await TermOfAsync(entry)).Rosters;
 
-    /// <summary>The notes that lead to <paramref name="end"/>, and that whoever has come to <paramref name="known"/> lacks.</summary>
-    public async ValueTask<NoteWay> WayAsync(NotePlace known, NotePlace end)
+    /// <summary>The entries after the common ancestor of <paramref name="known"/> and <paramref name="end"/>, up to the latter.</summary>
+    public async ValueTask<EntryPath> PathAsync(NotePlace known, NotePlace end)
     {
         var runs = new Stack<(NotePlace First, long Last)>();
         var fork = known;
-        var passesFounding = false;
+        var crossesBootstrap = false;
         while (fork.Term != end.Term)
         {
             var term = await TermOfAsync(fork.Term > end.Term ? fork : end);
-            passesFounding |= term.IsFounding;
+            crossesBootstrap |= term.IsFounding;
             if (fork.Term > end.Term)
             {
                 fork = term.Follows;
@@ -42,24 +48,28 @@ internal sealed class EntryTree(ILogHost home, LedgerReplica draft, IGrainStorag
         }
 
         runs.Push((fork with { Number = fork.Number + 1 }, end.Number));
-        var leavesNotes = fork != known || fork.Number > end.Number;
-        return new NoteWay(ReadAsync(runs).Chunk(PageLength), leavesNotes && passesFounding);
+        var leavesBranch = fork != known || fork.Number > end.Number;
+        return new EntryPath(ReadAsync(runs).Chunk(PageLength), leavesBranch && crossesBootstrap);
     }
 
-    /// <summary>Remembers a branch that a founding has parted from the log, on either side.</summary>
-    public void KeepStray(NotePlace end) => draft.State = draft.State with { Strays = [.. draft.State.Strays.Union([end])] };
+    public List<WalletNote> Decode(IEnumerable<LedgerRecord> page) => [.. page.Select(record => record.ToEntry(serializer))];
 
-    public List<WalletNote> Open(IEnumerable<LedgerRecord> page) => [.. page.Select(record => record.ToNote(serializer))];
-
-    /// <summary>Writes notes of a term behind a number. Answers the place of the last.</summary>
-    public NotePlace Add(NotePlace last, IEnumerable<WalletNote> notes)
+    /// <summary>Adds a new term's first entry to the replica, and returns its term and index.</summary>
+    public NotePlace BeginTerm(long term, TermNote start, ImmutableArray<Roster> previous)
     {
-        foreach (var note in notes)
+        var first = new NotePlace(term, start.Follows.Number + 1);
+        replica.BeginTerm(LedgerRecord.Of(first, start, serializer), start, previous);
+        _terms[term] = start;
+        return first;
+    }
+
+    /// <summary>Adds entries to the replica after the leader's last one, and returns the new last entry's term and index.</summary>
+    public NotePlace Append(NotePlace last, IEnumerable<WalletNote> entries)
+    {
+        foreach (var entry in entries)
         {
             last = last with { Number = last.Number + 1 };
-            draft.Add(LedgerRecord.Of(last, note, serializer));
-            if (note is TermNote term)
-                _terms[last.Term] = term;
+            replica.Append(LedgerRecord.Of(last, entry, serializer));
         }
 
         return last;
@@ -71,16 +81,16 @@ internal sealed class EntryTree(ILogHost home, LedgerReplica draft, IGrainStorag
         {
             for (var next = first; next.Number <= last; )
             {
-                var wanted = (int)Math.Min(last - next.Number + 1, PageLength);
-                var some = draft.Unsaved.TryGetValue(next, out var unsaved) ? [unsaved] : await home.ListAsync(next, wanted);
-                foreach (var record in some.DefaultIfEmpty())
+                var limit = (int)Math.Min(last - next.Number + 1, PageLength);
+                var page = replica.Unsaved.TryGetValue(next, out var unsaved) ? [unsaved] : await host.ListAsync(next, limit);
+                foreach (var record in page.DefaultIfEmpty())
                     yield return record.StillStored();
-                next = next with { Number = next.Number + some.Count };
+                next = next with { Number = next.Number + page.Count };
             }
         }
     }
 }
 
-/// <param name="Pages">The notes, read as they are asked for.</param>
-/// <param name="LeavesStrays">True where known notes are not on the way, and no majority has found them void.</param>
-internal sealed record NoteWay(IAsyncEnumerable<LedgerRecord[]> Pages, bool LeavesStrays);
+/// <param name="Pages">The path's entries, loaded page by page.</param>
+/// <param name="OrphansBranch">True if the path leaves a branch that a bootstrap cut off, whose entries may have been committed.</param>
+internal sealed record EntryPath(IAsyncEnumerable<LedgerRecord[]> Pages, bool OrphansBranch);

@@ -1,31 +1,36 @@
 namespace VaultGrid.Grains.Wallets;
 
-/// <summary>One question to several holders. Those that nobody waits for any more go on by themselves.</summary>
-internal sealed class FanOut(IReadOnlyList<(NodeId Node, Task<Outcome<HolderFile>> Answer)> asked)
+/// <summary>
+/// One round of parallel calls to holders. Calls that are still running when a quorum is reached finish in the background.
+/// </summary>
+internal sealed class FanOut(IReadOnlyList<(NodeId Node, Task<Outcome<HolderFile>> Answer)> calls)
 {
-    /// <summary>The files whose ends were seen since the round began.</summary>
-    public List<HolderFile> Answered => [.. Ended.Where(one => one.Answer.Refusal is null).Select(one => one.Answer.Value)];
+    /// <summary>The files that were read to their ends in this round.</summary>
+    public List<HolderFile> Answered => [.. Completed.Where(one => one.Answer.Refusal is null).Select(one => one.Answer.Value)];
 
-    public Task All => Task.WhenAll(asked.Select(one => one.Answer));
+    public Task All => Task.WhenAll(calls.Select(one => one.Answer));
 
-    private IEnumerable<(NodeId Node, Outcome<HolderFile> Answer)> Ended =>
-        asked.Where(one => one.Answer.IsCompleted).Select(one => (one.Node, one.Answer.GetAwaiter().GetResult()));
+    private IEnumerable<(NodeId Node, Outcome<HolderFile> Answer)> Completed =>
+        calls.Where(one => one.Answer.IsCompleted).Select(one => (one.Node, one.Answer.GetAwaiter().GetResult()));
 
-    public Refusal? RefusalOf(NodeId node) => Ended.FirstOrDefault(one => one.Node == node).Answer.Refusal;
+    public Refusal? RefusalOf(NodeId node) => Completed.FirstOrDefault(one => one.Node == node).Answer.Refusal;
 
-    public Task<bool> UntilAsync(Func<List<HolderFile>, bool> suffice) => UntilAsync(files => ValueTask.FromResult(suffice(files)));
+    /// <summary>True if the node's enclave is too old to hold ledgers.</summary>
+    public bool IsLegacyEnclave(NodeId node) => RefusalOf(node)?.Code == RefusalCode.InputUnsupported;
 
-    /// <summary>Waits until the answers suffice. False where all have come, and they don't.</summary>
-    public async Task<bool> UntilAsync(Func<List<HolderFile>, ValueTask<bool>> suffice)
+    public Task<bool> UntilAsync(Func<List<HolderFile>, bool> areEnough) => UntilAsync(files => ValueTask.FromResult(areEnough(files)));
+
+    /// <summary>Waits until the answers so far are enough. False if all calls have ended and they are not.</summary>
+    public async Task<bool> UntilAsync(Func<List<HolderFile>, ValueTask<bool>> areEnough)
     {
         while (true)
         {
-            var awaited = asked.Select(one => one.Answer).Where(answer => !answer.IsCompleted).ToList();
-            if (await suffice(Answered))
+            var pending = calls.Select(one => one.Answer).Where(answer => !answer.IsCompleted).ToList();
+            if (await areEnough(Answered))
                 return true;
-            if (awaited.Count == 0)
+            if (pending.Count == 0)
                 return false;
-            await Task.WhenAny(awaited);
+            await Task.WhenAny(pending);
         }
     }
 }

@@ -2,23 +2,24 @@ using VaultGrid.Enclave.Contracts;
 
 namespace VaultGrid.Grains.Wallets;
 
-/// <summary>The database and the nodes, as one ledger's log uses them.</summary>
+/// <summary>The replicated log's storage and transport: the database and the nodes.</summary>
 internal interface ILogHost
 {
-    /// <summary>What the database says that the account is.</summary>
+    /// <summary>The account's definition (name, chain, address, key) as the database has it.</summary>
     WalletAccount Origin { get; }
 
-    /// <summary>The nodes at which a file of the ledger may lie.</summary>
+    /// <summary>All nodes of this site. Any of them may have a file of the ledger.</summary>
     Task<ImmutableArray<NodeId>> NodesAsync();
 
-    /// <summary>The nodes that are to hold it, by the enclaves' records.</summary>
+    /// <summary>The nodes that should hold the ledger now, according to the enclaves' records.</summary>
     Task<ImmutableArray<NodeId>> HoldersAsync();
 
+    /// <summary>Appends records if the node's file ends at the position. Otherwise returns the records after the position.</summary>
     Task<Outcome<LedgerPage>> AppendAsync(NodeId node, LedgerPosition at, IReadOnlyList<ReadOnlyMemory<byte>> records);
 
-    /// <summary>Stored notes of one term, from a number on.</summary>
+    /// <summary>The database's entries of one term, from an index on.</summary>
     Task<IReadOnlyList<LedgerRecord>> ListAsync(NotePlace from, int limit);
 
-    /// <summary>Commits a draft now. False where it is thrown away.</summary>
-    Task<bool> SaveAsync(LedgerReplica draft);
+    /// <summary>Saves the replica in the account's row. False if the row has changed, which makes the replica obsolete.</summary>
+    Task<bool> SaveAsync(LedgerReplica replica);
 }

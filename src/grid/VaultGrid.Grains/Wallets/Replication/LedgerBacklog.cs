@@ -1,56 +1,32 @@
 namespace VaultGrid.Grains.Wallets;
 
-/// <summary>What an account has stored and not noted yet, as runs of payments' numbers, which keep its row small. Pure.</summary>
+/// <summary>
+/// The signatures and settlements that the database has and the ledger still lacks, as ranges of payment numbers. A settlement is a
+/// payment's result in a final block, or the loss of that block in a reorg. Pure.
+/// </summary>
 internal static class LedgerBacklog
 {
-    /// <summary>So many ends share a note, and ride on the next call.</summary>
+    /// <summary>How many settlements fill one entry, which is then sent along with the next append.</summary>
     public const int SettlementsPerEntry = 16;
 
-    /// <summary>So many are worth a call of their own.</summary>
+    /// <summary>How many waiting settlements justify an append of their own.</summary>
     public const int SettlementsPerCall = 256;
 
-    /// <summary>A noted end that has become wrong waits for no others.</summary>
-    public static bool HasSettlementsDue(this LedgerState state, int least) =>
-        state.Corrections > 0 || state.UnnotedEnds.Sum(run => (long)(run.Last - run.First + 1)) >= least;
+    /// <summary>True if enough settlements wait, or if a reorg has made a logged settlement wrong.</summary>
+    public static bool HasSettlementsDue(this LedgerState state, int minimum) =>
+        state.Corrections > 0 || state.UnnotedEnds.Sum(run => (long)(run.Last - run.First + 1)) >= minimum;
 
     public static bool LacksSignatureOf(this LedgerState state, Payment payment) =>
         state.UnnotedSignatures.Any(run => run.Has((ulong)payment.Number));
 
-    /// <summary>The backlog after a commit, given the payments that were under way before it.</summary>
-    public static LedgerState After(this LedgerState state, IEnumerable<Payment> changed, IEnumerable<string> replayed, IReadOnlyDictionary<string, Payment> before)
-    {
-        var own = changed.Where(payment => !replayed.Contains(payment.Id)).ToList();
-        var ends = own.FindAll(payment => payment.SettlementRevision() > (before.GetValueOrDefault(payment.Id)?.SettlementRevision() ?? 0));
-        var signed = own.Where(payment =>
-            state.IsSeeded
-            && payment is { State: PaymentState.AwaitsNode, Versions: [{ RequestId: not null }] }
-            && before.GetValueOrDefault(payment.Id) is { State: PaymentState.AwaitsSignature }
-        );
-        var advanced = changed.Where(payment => payment.State != PaymentState.AwaitsNode);
-        return state with
-        {
-            UnnotedEnds = state.UnnotedEnds.With(NumbersOf(ends)),
-            Corrections = state.Corrections + ends.Count(payment => !payment.LostEnds.IsEmpty),
-            UnnotedSignatures = state.UnnotedSignatures.With(NumbersOf(signed)).Without(NumbersOf(advanced)),
-        };
-    }
+    public static bool HasNewSettlement(Payment? before, Payment after) => after.SettlementRevision() > (before?.SettlementRevision() ?? 0);
 
-    public static LedgerState WithSignaturesNoted(this LedgerState state, IEnumerable<Payment> noted) =>
-        state with
-        {
-            UnnotedSignatures = state.UnnotedSignatures.Without(NumbersOf(noted)),
-        };
+    /// <summary>True if the grid has just signed the payment's first transaction. A caller who signs may already have broadcast.</summary>
+    public static bool IsNewlySigned(Payment? before, Payment after) =>
+        before is { State: PaymentState.AwaitsSignature }
+        && after is { State: PaymentState.AwaitsNode, Versions: [{ RequestId: not null }] };
 
-    /// <summary>Ends that may have been corrected since they were read stay due.</summary>
-    public static LedgerState WithEndsNoted(this LedgerState state, DueSettlements noted)
-    {
-        if (state.Corrections != noted.Corrections)
-            return state;
-        var left = state.UnnotedEnds.Without(noted.Numbers);
-        return state with { UnnotedEnds = left, Corrections = left.IsEmpty ? 0 : state.Corrections };
-    }
-
-    /// <summary>The numbers of the ends that the next call takes.</summary>
+    /// <summary>The numbers of the payments whose settlements go into the next append.</summary>
     public static IEnumerable<NonceRun> NextSettlements(this LedgerState state)
     {
         ulong room = SettlementsPerCall;
@@ -64,10 +40,7 @@ internal static class LedgerBacklog
             };
         }
     }
-
-    private static IEnumerable<NonceRun> NumbersOf(IEnumerable<Payment> payments) =>
-        payments.Select(payment => new NonceRun((ulong)payment.Number, (ulong)payment.Number));
 }
 
-/// <summary>Notes of ends, and the part of the backlog that they were read for.</summary>
-internal sealed record DueSettlements(ImmutableArray<WalletNote> Notes, ImmutableArray<NonceRun> Numbers, int Corrections);
+/// <summary>Settlement entries that are ready to append, and the part of the backlog that they cover.</summary>
+internal sealed record DueSettlements(ImmutableArray<WalletNote> Entries, ImmutableArray<NonceRun> Numbers, int Corrections);

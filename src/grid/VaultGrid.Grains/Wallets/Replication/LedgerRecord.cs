@@ -6,47 +6,47 @@ namespace VaultGrid.Grains.Wallets;
 
 internal enum LedgerRecordKind
 {
-    /// <summary>Gives the file the name by which rosters know it.</summary>
+    /// <summary>Gives the file the random id under which it votes.</summary>
     Label = 1,
 
-    /// <summary>No writer of an earlier term appends after it.</summary>
+    /// <summary>The file's vote for a term. No leader of an earlier term appends after a claim.</summary>
     Claim = 2,
 
-    Note = 3,
+    Entry = 3,
 
-    /// <summary>The holder's piece of a key for seals.</summary>
-    Piece = 4,
+    /// <summary>The holder's Shamir share of the MAC key that seals records.</summary>
+    SealKeyShare = 4,
 }
 
-/// <summary>What a holder's file consists of (docs/reference/formats.md, "The wallet's notes").</summary>
-/// <param name="Kind">What it is.</param>
-/// <param name="Value">The label, or the term.</param>
-/// <param name="Number">A note's number.</param>
-/// <param name="Bytes">All of it but its seal.</param>
+/// <summary>One record of a holder's ledger file (docs/reference/formats.md, "The wallet's notes").</summary>
+/// <param name="Kind">The record's type.</param>
+/// <param name="Value">A label record's label, or a claim's or entry's term.</param>
+/// <param name="Number">An entry's index in the log.</param>
+/// <param name="Bytes">The encoded record, without its seal (MAC).</param>
 internal sealed record LedgerRecord(LedgerRecordKind Kind, long Value, long Number, ReadOnlyMemory<byte> Bytes)
 {
     private const int HeadLength = 1 + (2 * sizeof(long));
 
     public NotePlace Place => new(Value, Number);
 
-    public Hash256? Piece =>
-        Kind == LedgerRecordKind.Piece && Bytes.Length == HeadLength + Hash256.Length ? new Hash256(Bytes.Span[HeadLength..]) : null;
+    public Hash256? SealKeyShare =>
+        Kind == LedgerRecordKind.SealKeyShare && Bytes.Length == HeadLength + Hash256.Length ? new Hash256(Bytes.Span[HeadLength..]) : null;
 
     public static LedgerRecord Label(long label) => Of(LedgerRecordKind.Label, label, 0, []);
 
     public static LedgerRecord Claim(long term) => Of(LedgerRecordKind.Claim, term, 0, []);
 
-    public static LedgerRecord Of(Hash256 piece) => Of(LedgerRecordKind.Piece, 0, 0, piece.AsSpan());
+    public static LedgerRecord Of(Hash256 share) => Of(LedgerRecordKind.SealKeyShare, 0, 0, share.AsSpan());
 
-    public static LedgerRecord Of(NotePlace place, WalletNote note, IGrainStorageSerializer serializer)
+    public static LedgerRecord Of(NotePlace place, WalletNote entry, IGrainStorageSerializer serializer)
     {
         using var packed = new MemoryStream();
         using (var packing = new DeflateStream(packed, CompressionLevel.Optimal))
-            packing.Write(serializer.Serialize(note));
-        return Of(LedgerRecordKind.Note, place.Term, place.Number, packed.ToArray());
+            packing.Write(serializer.Serialize(entry));
+        return Of(LedgerRecordKind.Entry, place.Term, place.Number, packed.ToArray());
     }
 
-    /// <summary>Null for what no wallet has written.</summary>
+    /// <summary>Returns null for a truncated header or an unknown record type.</summary>
     public static LedgerRecord? Parse(ReadOnlyMemory<byte> bytes)
     {
         var reader = new WireReader(bytes.Span);
@@ -54,7 +54,7 @@ internal sealed record LedgerRecord(LedgerRecordKind Kind, long Value, long Numb
         return reader.Failed || !Enum.IsDefined(record.Kind) ? null : record;
     }
 
-    public WalletNote ToNote(IGrainStorageSerializer serializer)
+    public WalletNote ToEntry(IGrainStorageSerializer serializer)
     {
         using var unpacking = new DeflateStream(new MemoryStream(Bytes[HeadLength..].ToArray()), CompressionMode.Decompress);
         return serializer.Deserialize<WalletNote>(BinaryData.FromStream(unpacking))!;

@@ -3,6 +3,7 @@ namespace VaultGrid.Grains.Wallets;
 /// <summary>Why an account waits for its ledger. Callers may repeat their calls.</summary>
 internal static class LedgerRefusals
 {
+    /// <summary>A decision rested on outdated state: another leader has written, or the account's row has changed.</summary>
     public static readonly Refusal Stale = new(
         RefusalCode.GridUnavailable,
         "the account's ledger has news that the database lacked; repeat the call"
@@ -10,23 +11,23 @@ internal static class LedgerRefusals
 
     public static bool IsStale(this Refusal? refusal) => refusal == Stale;
 
-    /// <summary>A damaged file is named first: its node is up, and it may be refilled without giving anything up.</summary>
-    public static Refusal NoMajority(string account, ImmutableArray<Roster> rosters, FanOut round)
+    /// <summary>Names a damaged file before any silent node, since that file's node is up and its repair may lose no entry.</summary>
+    public static Refusal NoMajority(string account, ImmutableArray<Roster> configurations, FanOut round)
     {
-        foreach (var node in Quorum.NodesOf(rosters))
+        foreach (var node in Quorum.NodesOf(configurations))
         {
             if (round.RefusalOf(node) is { Code: RefusalCode.StoreTampered } damage)
                 return new(RefusalCode.GridUnavailable, $"'{account}' waits for a majority; at node {node}, {damage.Detail}");
         }
 
-        return NoMajority(account, rosters, round.Answered);
+        return NoMajority(account, configurations, round.Answered);
     }
 
-    public static Refusal NoMajority(string account, ImmutableArray<Roster> rosters, IEnumerable<HolderFile> answered)
+    public static Refusal NoMajority(string account, ImmutableArray<Roster> configurations, IEnumerable<HolderFile> answered)
     {
-        var seats = answered.Where(file => file.Label != 0).Select(file => new RosterSeat(file.Node, file.Label));
-        var counted = rosters.SelectMany(roster => roster.Seats).Intersect(seats).Select(seat => seat.Node);
-        return NoMajority(account, [.. Quorum.NodesOf(rosters)], counted);
+        var voters = answered.Where(file => file.Label != 0).Select(file => new RosterSeat(file.Node, file.Label));
+        var counted = configurations.SelectMany(configuration => configuration.Seats).Intersect(voters).Select(voter => voter.Node);
+        return NoMajority(account, [.. Quorum.NodesOf(configurations)], counted);
     }
 
     public static Refusal NoMajority(string account, ImmutableArray<NodeId> holders, IEnumerable<NodeId> counted) =>
@@ -36,18 +37,25 @@ internal static class LedgerRefusals
                 + "start them, or if their disks are lost for good, run 'vaultgrid wallet repair --accept-lacks'"
         );
 
-    public static Refusal Doubted(string account, NodeId node) =>
+    public static Refusal Unverified(string account, NodeId node) =>
         new(
             RefusalCode.GridUnavailable,
             $"'{account}' waits for a majority of its ledger's holders, and node {node} shows notes that nothing proves: start the others, "
                 + "or if their disks are lost for good and you trust that node, run 'vaultgrid wallet repair --accept-lacks'"
         );
 
-    public static Refusal Busy(string account, LedgerState state) =>
+    public static Refusal CatchingUp(string account, LedgerState state) =>
         new(
             RefusalCode.GridUnavailable,
-            state.IsBehind
-                ? $"'{account}' is catching up with its ledger, at note {state.Taken.Number} of {state.Tip.Number}; it goes on by itself"
-                : $"'{account}' waits for a majority of its ledger's holders to answer; repeat the call"
+            $"'{account}' is catching up with its ledger, at note {state.Taken.Number} of {state.Tip.Number}; it goes on by itself"
         );
+
+    public static Refusal TimedOut(string account) =>
+        new(RefusalCode.GridUnavailable, $"'{account}' waits for a majority of its ledger's holders to answer; repeat the call");
+
+    public static Refusal NoSurvivor(string account) =>
+        new(RefusalCode.GridUnavailable, $"no node answers that could hold the ledger of '{account}': start one");
+
+    public static Refusal AddressesNotRestored(string account, Refusal cause) =>
+        new(RefusalCode.GridUnavailable, $"'{account}' can't take its deposit addresses back yet ({cause.Detail})");
 }

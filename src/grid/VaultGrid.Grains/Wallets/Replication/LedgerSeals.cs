@@ -4,39 +4,35 @@ using VaultGrid.Model.Wire;
 
 namespace VaultGrid.Grains.Wallets;
 
-/// <summary>Tells what a wallet wrote into a file from what its holder made up (../README.md).</summary>
-internal sealed class LedgerSeals(LedgerReplica draft)
+/// <summary>Seals each record with a MAC, so that a holder can't forge records in its file (Ledgers/SPEC.md, "Seals").</summary>
+internal sealed class LedgerSeals(LedgerReplica replica)
 {
     private const int SealLength = 16;
 
-    // Also from pages that were refused, since the first file of an unknown key always is.
-    private readonly Dictionary<NodeId, ImmutableArray<Hash256>> _pieces = draft.State.Files.ToDictionary(
+    // Includes shares from rejected pages: without the key, the first file read is always rejected, yet its share is needed.
+    private readonly Dictionary<NodeId, ImmutableArray<Hash256>> _shares = replica.State.Files.ToDictionary(
         file => file.Node,
         file => file.Pieces
     );
 
-    private ImmutableArray<Hash256> Keys => draft.State.SealKeys;
+    private ImmutableArray<Hash256> Keys => replica.State.SealKeys;
 
-    /// <summary>A file's record without its seal, which isn't checked. Null where it is none.</summary>
+    /// <summary>Parses a stored record without verifying its seal. Returns null for malformed bytes.</summary>
     public static LedgerRecord? Peek(ReadOnlyMemory<byte> stored) =>
         stored.Length < SealLength ? null : LedgerRecord.Parse(stored[..^SealLength]);
 
-    /// <summary>What a node must have before anything is sealed for it.</summary>
-    public Hash256 PieceFor(NodeId node)
+    /// <summary>With one or two holders, seals aren't required: a lone survivor's single share could not recover the seal key.</summary>
+    public static bool IsExempt(NodeId node, ImmutableArray<NodeId> holders) => holders.Length <= 2 && holders.Contains(node);
+
+    /// <summary>The node's share of the current seal key. Generates the key if the ledger has none.</summary>
+    public Hash256 ShareFor(NodeId node)
     {
         if (Keys.IsEmpty)
-            draft.State = draft.State with { SealKeys = [SealKeys.Draw()] };
-        return SealKeys.PieceOf(Keys[0], node);
+            replica.AddSealKeys([SealKeys.Generate()]);
+        return SealKeys.ShareOf(Keys[0], node);
     }
 
-    /// <summary>Seals with this key from now on.</summary>
-    public void Prefer(Hash256 key)
-    {
-        if (Keys[0] != key)
-            draft.State = draft.State with { SealKeys = [key, .. Keys.Remove(key)] };
-    }
-
-    /// <summary>These records as they are to follow the known end of a file.</summary>
+    /// <summary>Seals records for appending at the file's known end.</summary>
     public IEnumerable<FiledRecord> Seal(HolderFile file, IEnumerable<LedgerRecord> records)
     {
         var at = file.Position();
@@ -48,14 +44,14 @@ internal sealed class LedgerSeals(LedgerReplica draft)
         }
     }
 
-    /// <summary>Checks what a holder shows behind the known end of its file, up to the first thing that is no record.</summary>
-    public List<FiledRecord> Check(HolderFile file, IReadOnlyList<ReadOnlyMemory<byte>> page)
+    /// <summary>Verifies the seals of a page that follows the file's known end. Stops at the first malformed record.</summary>
+    public List<FiledRecord> Verify(HolderFile file, IReadOnlyList<ReadOnlyMemory<byte>> page)
     {
         var records = page.Select(Peek).TakeWhile(record => record is not null).OfType<LedgerRecord>().ToList();
-        foreach (var piece in records.Select(record => record.Piece).OfType<Hash256>().TakeLast(Quorum.MaxPieces))
-            Collect(file.Node, piece);
+        foreach (var share in records.Select(record => record.SealKeyShare).OfType<Hash256>().TakeLast(HolderFiles.MaxShares))
+            CollectShare(file.Node, share);
 
-        var shown = new List<FiledRecord>();
+        var verified = new List<FiledRecord>();
         var at = file.Position();
         foreach (var (record, stored) in records.Zip(page))
         {
@@ -64,35 +60,39 @@ internal sealed class LedgerSeals(LedgerReplica draft)
                 .Cast<Hash256?>()
                 .FirstOrDefault();
             at = at.After(stored.Span);
-            shown.Add(new(record, stored, at, sealer));
+            verified.Add(new(record, stored, at, sealer));
         }
 
-        return shown;
+        return verified;
     }
 
-    // The position's hash covers all before it, so a holder can't leave records out, reorder them, or show another's.
+    // The MAC covers the node and the hash of all earlier records, so a holder can't omit, reorder or borrow records.
     private static byte[] SealOf(Hash256 key, NodeId node, LedgerPosition at, LedgerRecord record)
     {
         var message = new WireWriter().U64(node.Cluster.Number).U64(node.Index).Hash(at.Hash).Fixed(record.Bytes.Span);
         return HMACSHA256.HashData(key.AsSpan(), message.Written)[..SealLength];
     }
 
-    private void Collect(NodeId node, Hash256 piece)
+    private void CollectShare(NodeId node, Hash256 share)
     {
-        _pieces[node] = _pieces.GetValueOrDefault(node, []).WithPiece(piece);
-        var joined = _pieces.SelectMany(other => other.Value, (other, its) => SealKeys.Join(node, piece, other.Key, its));
-        if (joined.OfType<Hash256>().Except(Keys).ToList() is [_, ..] found)
-            draft.State = draft.State with { SealKeys = Keys.AddRange(found) };
+        _shares[node] = _shares.GetValueOrDefault(node, []).WithShare(share);
+        var recovered = _shares.SelectMany(
+            other => other.Value,
+            (other, otherShare) => SealKeys.Recover(node, share, other.Key, otherShare)
+        );
+        replica.AddSealKeys(recovered.OfType<Hash256>());
     }
 }
 
-/// <param name="Record">What it says.</param>
-/// <param name="Stored">Its bytes and its seal.</param>
-/// <param name="End">The position behind it.</param>
-/// <param name="Key">What has sealed it, where a wallet is known to have written it there.</param>
+/// <param name="Record">The decoded record.</param>
+/// <param name="Stored">The record's bytes in the file, seal included.</param>
+/// <param name="End">The file position after the record.</param>
+/// <param name="Key">The key under which the record's seal verifies; null if no known key does.</param>
 internal sealed record FiledRecord(LedgerRecord Record, ReadOnlyMemory<byte> Stored, LedgerPosition End, Hash256? Key)
 {
     public bool IsSealed => Key is not null;
+
+    public bool IsEntry => Record.Kind == LedgerRecordKind.Entry;
 
     public override string ToString() => $"{Record.Kind} {End.Count}";
 }

@@ -1,94 +1,44 @@
-using VaultGrid.Enclave.Contracts;
-
 namespace VaultGrid.Grains.Wallets;
 
-/// <summary>When a note is firm, and how a ledger goes from one roster to the next (../README.md). Pure.</summary>
+/// <summary>
+/// The commit rule and the majorities behind it. A <see cref="Roster"/> is a Raft configuration, a <see cref="RosterSeat"/> a voter, and a
+/// <see cref="NotePlace"/> an entry's term and index. Pure.
+/// </summary>
 internal static class Quorum
 {
-    /// <summary>A ledger gets a further key only where its key was lost, so more pieces in a file are a liar's.</summary>
-    public const int MaxPieces = 8;
+    /// <summary>
+    /// The commit rule: a majority's files end in the entry, and are still in the entry's term. An entry that a later leader has merely
+    /// copied to a majority can still be overwritten (Raft, figure 8). Committing an entry commits all entries before it.
+    /// </summary>
+    public static bool IsCommitted(NotePlace entry, ImmutableArray<Roster> configurations, IReadOnlyList<HolderFile> answered) =>
+        HasMajority(configurations, answered, file => file.Tip == entry && file.Term == entry.Term);
 
-    private const int DrawnBits = 20;
-
-    /// <summary>True where enough files of each roster have answered, and count.</summary>
-    public static bool HasMajority(ImmutableArray<Roster> rosters, IReadOnlyList<HolderFile> answered, Func<HolderFile, bool> counts) =>
-        !rosters.IsEmpty && rosters.All(roster => HasMajority(roster, answered, counts));
+    /// <summary>True if a majority of each configuration has answered and agrees. Joint consensus has two configurations.</summary>
+    public static bool HasMajority(
+        ImmutableArray<Roster> configurations,
+        IReadOnlyList<HolderFile> answered,
+        Func<HolderFile, bool> agrees
+    ) => !configurations.IsEmpty && configurations.All(configuration => HasMajority(configuration, answered, agrees));
 
     /// <summary>
-    /// True where a majority has taken this note from its writer. One that a later writer has only copied can still be overruled.
+    /// A voter is a labelled file rather than a node, so a node's new disk doesn't inherit its vote. Label 0 is a vacancy.
     /// </summary>
-    public static bool IsFirm(NotePlace note, ImmutableArray<Roster> rosters, IReadOnlyList<HolderFile> answered) =>
-        HasMajority(rosters, answered, file => file.Tip == note && file.Term == note.Term);
-
-    public static bool IsIn(RosterSeat seat, HolderFile file) => seat.Label != 0 && (seat.Node, seat.Label) == (file.Node, file.Label);
+    public static bool IsFileOf(RosterSeat voter, HolderFile file) =>
+        voter.Label != 0 && (voter.Node, voter.Label) == (file.Node, file.Label);
 
     public static bool IsMajority(int some, int all) => 2 * some > all;
 
-    /// <summary>One of one or two holders may be all that is left of a ledger, and nobody else could give its key back.</summary>
-    public static bool IsBelieved(NodeId node, ImmutableArray<NodeId> holders) => holders.Length <= 2 && holders.Contains(node);
+    public static IEnumerable<NodeId> NodesOf(ImmutableArray<Roster> configurations) =>
+        configurations.SelectMany(configuration => configuration.Seats, (_, voter) => voter.Node).Distinct();
 
-    public static ImmutableArray<Hash256> WithPiece(this ImmutableArray<Hash256> pieces, Hash256? piece) =>
-        piece is { } more ? [.. pieces.Union([more]).TakeLast(MaxPieces)] : pieces;
-
-    /// <summary>The rosters of the next step towards the wanted one; null where that is in force.</summary>
-    public static ImmutableArray<Roster>? NextRosters(ImmutableArray<Roster> inForce, Roster wanted) =>
-        inForce switch
-        {
-            [_, var announced] => [announced],
-            [var only] when !only.Seats.SequenceEqual(wanted.Seats) => [only, wanted],
-            _ => null,
-        };
-
-    /// <summary>The roster of these nodes. One that hasn't answered keeps its seat, or gets an empty one.</summary>
-    public static Roster RosterOf(IEnumerable<NodeId> nodes, IReadOnlyList<HolderFile> answered, ImmutableArray<Roster> inForce)
+    private static bool HasMajority(Roster configuration, IReadOnlyList<HolderFile> answered, Func<HolderFile, bool> agrees)
     {
-        var known = answered.Select(file => new RosterSeat(file.Node, file.Label)).Concat(inForce.Reverse().SelectMany(one => one.Seats));
-        return new([.. nodes.Select(node => known.FirstOrDefault(seat => seat.Node == node) ?? new(node, 0))]);
-    }
+        var voters = configuration.Seats;
+        var votes = voters.Count(voter => answered.Any(file => IsFileOf(voter, file) && agrees(file)));
+        var lost = voters.Count(voter => answered.Any(file => file.Node == voter.Node && !IsFileOf(voter, file)));
 
-    public static IEnumerable<NodeId> NodesOf(ImmutableArray<Roster> rosters) =>
-        rosters.SelectMany(roster => roster.Seats, (_, seat) => seat.Node).Distinct();
-
-    /// <summary>A term above the known one. It follows the clock only so that a founding outranks the files that it did without.</summary>
-    public static long TermAfter(long known, DateTimeOffset now, long drawn) =>
-        (Math.Max((known >> DrawnBits) + 1, now.ToUnixTimeMilliseconds()) << DrawnBits) | (drawn & ((1 << DrawnBits) - 1));
-
-    public static bool IsAfter(this NotePlace one, NotePlace other) => (one.Term, one.Number).CompareTo((other.Term, other.Number)) > 0;
-
-    public static HolderFile FileOf(this LedgerState state, NodeId node) =>
-        state.Files.FirstOrDefault(file => file.Node == node) ?? new(node);
-
-    public static LedgerPosition Position(this HolderFile file) => new(file.Count, file.Length, file.Hash);
-
-    /// <summary>The file with one more record.</summary>
-    public static HolderFile After(this HolderFile file, FiledRecord filed)
-    {
-        var record = filed.Record;
-        var (count, length, hash) = filed.End;
-        file = file with { Count = count, Length = length, Hash = hash };
-        return record.Kind switch
-        {
-            LedgerRecordKind.Label => file with { Label = file.LostLabels.Contains(record.Value) ? 0 : record.Value },
-            LedgerRecordKind.Claim => file with { Term = record.Value },
-            LedgerRecordKind.Piece => file with { Pieces = file.Pieces.WithPiece(record.Piece) },
-            _ => file with { Tip = record.Place },
-        };
-    }
-
-    /// <summary>A file that contradicts its known position is read anew, and never counts under its old label again.</summary>
-    public static HolderFile Contradicted(this HolderFile file) => new(file.Node) { LostLabels = [.. file.LostLabels.Union([file.Label])] };
-
-    public static LedgerState With(this LedgerState state, HolderFile file) =>
-        state with
-        {
-            Files = state.Files.RemoveAll(other => other.Node == file.Node).Add(file),
-        };
-
-    // Half meet every majority. They suffice where the other half is gone for good, and so can't do the same.
-    private static bool HasMajority(Roster roster, IReadOnlyList<HolderFile> answered, Func<HolderFile, bool> counts)
-    {
-        var counted = roster.Seats.Count(seat => answered.Any(file => IsIn(seat, file) && counts(file)));
-        var gone = roster.Seats.Count(seat => answered.Any(file => file.Node == seat.Node && !IsIn(seat, file)));
-        return IsMajority(counted, roster.Seats.Length) || (counted == gone && counted + gone == roster.Seats.Length);
+        // Half of the voters intersect every majority. They are a quorum if the other half lost its files, and so can't form a second one.
+        var isSurvivingHalf = votes == lost && votes + lost == voters.Length;
+        return IsMajority(votes, voters.Length) || isSurvivingHalf;
     }
 }

@@ -4,208 +4,241 @@ using static VaultGrid.Grains.Wallets.Quorum;
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>
-/// Makes one log of the holders' files, whoever else writes them (../README.md). Each method answers the last firm note. It lives as long
-/// as its draft, and is called one at a time, except for <see cref="VisitAsync"/>.
+/// Raft's candidate and leader, with the holders' append-only files as followers (Ledgers/SPEC.md). Operations return the last committed
+/// entry. Callers run one operation at a time; only <see cref="SyncAsync"/> may overlap with others.
 /// </summary>
 internal sealed class ReplicatedLog
 {
-    // How long a founding waits for further nodes once it has enough.
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
+    // How long discovery and bootstrap wait for the remaining nodes once a majority has answered.
+    private static readonly TimeSpan StragglerTimeout = TimeSpan.FromSeconds(2);
 
-    private readonly ILogHost _home;
-    private readonly Replicator _courier;
+    private readonly ILogHost _host;
+    private readonly Replicator _replicator;
     private readonly TimeProvider _time;
-    private NotePlace _firm;
-    private bool _knowsRoster;
+    private bool _knowsVoters;
 
-    public ReplicatedLog(ILogHost home, LedgerReplica draft, IGrainStorageSerializer serializer, TimeProvider time)
+    public ReplicatedLog(ILogHost host, LedgerReplica replica, IGrainStorageSerializer serializer, TimeProvider time)
     {
-        Replica = draft;
-        Tree = new EntryTree(home, draft, serializer);
-        _home = home;
-        _courier = new Replicator(home, draft, Tree);
+        Replica = replica;
+        Tree = new EntryTree(host, replica, serializer);
+        _host = host;
+        _replicator = new Replicator(host, replica, Tree);
         _time = time;
-        _firm = draft.State.Taken;
     }
 
     public LedgerReplica Replica { get; }
 
     public EntryTree Tree { get; }
 
-    /// <summary>False until a note of this ledger is known.</summary>
-    public bool Exists => Tip != NotePlace.Start;
+    /// <summary>False until an entry of this ledger is known.</summary>
+    public bool Exists => Replica.LastEntry != NotePlace.Start;
 
-    /// <summary>Set while a node shows what no known key has sealed. It lies, or is the only one to answer that has the ledger.</summary>
-    public Refusal? Doubt => Doubted is [var node, ..] ? LedgerRefusals.Doubted(_home.Origin.Name, node) : null;
+    /// <summary>Set while a node shows records without a valid seal: it forges, or is the only reachable node with the ledger.</summary>
+    public Refusal? UnverifiedFile => UnverifiedNodes is [var node, ..] ? LedgerRefusals.Unverified(_host.Origin.Name, node) : null;
 
-    private ImmutableArray<NodeId> Doubted => [.. Replica.State.Files.Where(file => file.IsDoubted).Select(file => file.Node)];
+    private ImmutableArray<NodeId> UnverifiedNodes => [.. Replica.State.Files.Where(file => file.IsDoubted).Select(file => file.Node)];
 
-    private NotePlace Tip => Replica.State.Tip;
+    // A leader whose last append did not commit must win a new term before it appends again.
+    private bool IsLeader => _replicator.Leadership?.LastEntry == Replica.LastCommitted;
 
-    private bool Leads => _courier.Delivery?.Through == _firm;
+    private bool HasSteppedDown => _replicator.Leadership is null;
 
-    /// <summary>Finds all that was firm when it was called. It writes only where the last writer has left a note in doubt.</summary>
+    /// <summary>A linearizable read. It starts a new term only if the newest entry can't be seen to be committed.</summary>
     public async Task<Outcome<NotePlace>> ReadAsync()
     {
-        if (!(await FindTipAsync()).Is(out var tip, out var refusal))
+        var read = await ReadMajorityAsync();
+        if (!read.Is(out var newest, out var refusal))
             return refusal;
-        return tip == _firm ? tip : await BeginTermAsync(tip, await Tree.RostersAtAsync(tip));
+        if (newest == Replica.LastCommitted)
+            return newest;
+        return await ElectAsync(newest, await Tree.ConfigurationsAtAsync(newest));
     }
 
-    /// <summary>Becomes the writer. It asks nobody where it believes that it is.</summary>
+    /// <summary>Becomes the leader. A replica that believes it leads asks nobody: if it was deposed, its next append fails.</summary>
     public async Task<Outcome<NotePlace>> LeadAsync()
     {
-        if (Leads && (await Tree.TermOfAsync(_firm)).Origin.Revision >= _home.Origin.Revision)
-            return _firm;
-        return (await FindTipAsync()).Is(out var tip, out var refusal)
-            ? await BeginTermAsync(tip, await Tree.RostersAtAsync(tip))
-            : refusal;
-    }
-
-    /// <summary>Makes notes firm behind the one that <see cref="LeadAsync"/> has answered. Refused ones may yet become firm.</summary>
-    public async Task<Outcome<NotePlace>> AppendAsync(IEnumerable<WalletNote> notes) =>
-        Leads ? await DeliverAsync(_courier.Delivery!, Tree.Add(_firm, notes)) : LedgerRefusals.Stale;
-
-    /// <summary>Asks every node for a ledger that the database doesn't know, until one has it or most of these have none.</summary>
-    public async Task<FanOut> SearchAsync(ImmutableArray<NodeId> holders)
-    {
-        _courier.Delivery = null;
-        var keys = Replica.State.SealKeys;
-        var round = _courier.Visit(holders.Union(await _home.NodesAsync()));
-        await round.UntilAsync(files => Exists || IsMajority(holders.Count(node => HasSpoken(node, files)), holders.Length));
-        await round.UntilAsync(_ => Exists).EndsWithinAsync(Patience, _time, CancellationToken.None);
-        return Exists || keys == Replica.State.SealKeys ? round : await SearchAsync(holders);
-
-        bool HasSpoken(NodeId node, List<HolderFile> files) =>
-            files.Exists(file => file.Node == node) || round.RefusalOf(node)?.Code == RefusalCode.InputUnsupported;
-    }
-
-    /// <summary>
-    /// Takes doubted files as they are: all where no seated file is left, and else those of holders that a founding did without.
-    /// </summary>
-    public async Task BelieveAsync()
-    {
-        if (Doubted.IsEmpty)
-            return;
-        var seats = (await Tree.RostersAtAsync(Tip)).SelectMany(roster => roster.Seats).Where(seat => seat.Label != 0).ToList();
-        var seated = seats.Select(seat => seat.Node).Distinct().ToList();
-        var round = _courier.Visit(seated);
-        var isAnyLeft = await round.UntilAsync(files => files.Exists(file => seats.Exists(seat => IsIn(seat, file))));
-        var holders = await _home.HoldersAsync();
-        _courier.Believed = isAnyLeft && !Replica.State.SealKeys.IsEmpty ? [.. Doubted.Intersect(holders).Except(seated)] : Doubted;
-        try
+        if (IsLeader)
         {
-            await _courier.Visit(_courier.Believed).All;
+            // Only a term's first entry carries the account's definition, so a changed definition needs a new term.
+            var term = await Tree.TermOfAsync(Replica.LastCommitted);
+            if (term.Origin.Revision >= _host.Origin.Revision)
+                return Replica.LastCommitted;
         }
-        finally
+
+        var read = await ReadMajorityAsync();
+        if (!read.Is(out var newest, out var refusal))
+            return refusal;
+        return await ElectAsync(newest, await Tree.ConfigurationsAtAsync(newest));
+    }
+
+    /// <summary>Appends entries as the leader and commits them. After a refusal, a later leader may still commit them.</summary>
+    public async Task<Outcome<NotePlace>> AppendAsync(IEnumerable<WalletNote> entries)
+    {
+        if (!IsLeader)
+            return LedgerRefusals.Stale;
+        var last = Tree.Append(Replica.LastCommitted, entries);
+        return await CommitAsync(_replicator.Leadership!, last);
+    }
+
+    /// <summary>Commits the joint configuration and then the target alone, each as the first entry of a new term.</summary>
+    public async Task<Outcome<NotePlace>> ReconfigureAsync(Roster target)
+    {
+        while (Reconfiguration.NextStep(await Tree.ConfigurationsAtAsync(Replica.LastCommitted), target) is { } next)
         {
-            _courier.Believed = [];
+            var step = await ElectAsync(Replica.LastCommitted, next);
+            if (step.Refusal is { } refusal)
+                return refusal;
         }
+
+        return Replica.LastCommitted;
     }
 
-    /// <summary>Starts a roster without the word of an earlier one, behind the newest known note.</summary>
-    public async Task<Outcome<NotePlace>> FoundAsync(ImmutableArray<NodeId> holders)
+    /// <summary>Reads these nodes' files; a leader also catches them up, voters or not. Returns the files that answered.</summary>
+    public async Task<List<HolderFile>> SyncAsync(ImmutableArray<NodeId> nodes)
     {
-        var tip = Tip;
-        var claim = Claim(holders);
-        var round = _courier.Visit(holders);
-        if (!await round.UntilAsync(files => IsMajority(files.Count, holders.Length)))
-            return LedgerRefusals.NoMajority(_home.Origin.Name, holders, round.Answered.Select(file => file.Node));
-        await round.All.EndsWithinAsync(Patience, _time, CancellationToken.None);
-        return await OpenAsync(claim, tip, [RosterOf(holders, round.Answered, [])], isFounding: true);
-    }
-
-    /// <summary>Reads these nodes' files, and as the writer brings them up to date. Answers those that it has reached.</summary>
-    public async Task<List<HolderFile>> VisitAsync(ImmutableArray<NodeId> nodes)
-    {
-        if (_courier.Delivery is { Through: not null } delivery)
-            _courier.Delivery = delivery with { Nodes = [.. delivery.Nodes.Union(nodes)] };
-        var round = _courier.Visit(nodes);
+        _replicator.AddLearners(nodes);
+        var round = _replicator.Sync(nodes);
         await round.All;
         return round.Answered;
     }
 
-    /// <summary>Announces a roster and then puts it in force, each in a term of its own behind a firm note.</summary>
-    public async Task<Outcome<NotePlace>> HandOverAsync(Roster wanted)
+    /// <summary>Asks all nodes for a ledger that the database doesn't know, until one has it or most holders have none.</summary>
+    public async Task<FanOut> DiscoverAsync(ImmutableArray<NodeId> holders)
     {
-        while (NextRosters(await Tree.RostersAtAsync(_firm), wanted) is { } next)
+        _replicator.StepDown();
+        var keys = Replica.State.SealKeys;
+        var round = _replicator.Sync(holders.Union(await _host.NodesAsync()));
+        await round.UntilAsync(files => Exists || IsMajority(holders.Count(node => HasAnswered(node, files)), holders.Length));
+        await round.UntilAsync(_ => Exists).EndsWithinAsync(StragglerTimeout, _time, CancellationToken.None);
+        if (Exists || keys == Replica.State.SealKeys)
+            return round;
+
+        // A seal key was recovered in this round, so files that were rejected may verify now.
+        return await DiscoverAsync(holders);
+
+        bool HasAnswered(NodeId node, List<HolderFile> files) => files.Exists(file => file.Node == node) || round.IsLegacyEnclave(node);
+    }
+
+    /// <summary>Starts a configuration without the votes of an earlier one: for a new ledger, or forced after a lost majority.</summary>
+    public async Task<Outcome<NotePlace>> BootstrapAsync(ImmutableArray<NodeId> holders)
+    {
+        var predecessor = Replica.LastEntry;
+        var candidacy = BeginElection(holders);
+        var round = _replicator.Sync(holders);
+        if (!await round.UntilAsync(files => IsMajority(files.Count, holders.Length)))
+            return LedgerRefusals.NoMajority(_host.Origin.Name, holders, round.Answered.Select(file => file.Node));
+        await round.All.EndsWithinAsync(StragglerTimeout, _time, CancellationToken.None);
+        return await BeginTermAsync(candidacy, predecessor, [Reconfiguration.Target(holders, round.Answered, [])], isBootstrap: true);
+    }
+
+    /// <summary>
+    /// Accepts files without valid seals, on the operator's order. While a voter's verified file answers, only the holders that a bootstrap
+    /// left out are trusted, so a forging voter stays excluded.
+    /// </summary>
+    public async Task TrustUnverifiedAsync()
+    {
+        if (UnverifiedNodes.IsEmpty)
+            return;
+        var configurations = await Tree.ConfigurationsAtAsync(Replica.LastEntry);
+        var voters = configurations.SelectMany(configuration => configuration.Seats).Where(voter => voter.Label != 0).ToList();
+        var votingNodes = voters.Select(voter => voter.Node).Distinct().ToList();
+        var round = _replicator.Sync(votingNodes);
+        var isAnyVoterLeft = await round.UntilAsync(files => files.Exists(file => voters.Exists(voter => IsFileOf(voter, file))));
+        var holders = await _host.HoldersAsync();
+        var canVerify = isAnyVoterLeft && !Replica.State.SealKeys.IsEmpty;
+        await _replicator.SyncTrustingAsync(canVerify ? [.. UnverifiedNodes.Intersect(holders).Except(votingNodes)] : UnverifiedNodes);
+    }
+
+    // Reads a majority's files to their ends, and returns the newest entry found, committed or not.
+    private async Task<Outcome<NotePlace>> ReadMajorityAsync()
+    {
+        var newest = Replica.LastEntry;
+        var configurations = await Tree.ConfigurationsAtAsync(newest);
+        var keys = Replica.State.SealKeys;
+
+        // A restored database may name voters that are long gone, so the first read, and the one after a failure, ask all nodes.
+        var asksAll = !_knowsVoters;
+        var nodes = NodesOf(configurations);
+        if (asksAll)
+            nodes = nodes.Union(await _host.NodesAsync());
+        var round = _replicator.Sync(nodes);
+        _knowsVoters = await round.UntilAsync(async files =>
         {
-            if ((await BeginTermAsync(_firm, next)).Refusal is { } refusal)
-                return refusal;
+            // Each answer may bring a newer entry, and with it other voters.
+            newest = Replica.LastEntry;
+            configurations = await Tree.ConfigurationsAtAsync(newest);
+            return HasMajority(configurations, files, _ => true);
+        });
+        if (_knowsVoters)
+        {
+            Replica.TryCommit(newest, configurations, round.Answered);
+            return newest;
         }
 
-        return _firm;
+        var hasNewSealKey = keys != Replica.State.SealKeys;
+        if (asksAll && !hasNewSealKey)
+            return NoMajority(configurations, round);
+        return await ReadMajorityAsync();
     }
 
-    // A roster that an old database names may be gone, so the first reading and the one after a failure ask every node.
-    // A file that answered before its key was found is asked again.
-    private async Task<Outcome<NotePlace>> FindTipAsync()
+    // Raft's RequestVote: a file votes by storing the candidate's claim of the term.
+    private async Task<Outcome<NotePlace>> ElectAsync(NotePlace predecessor, ImmutableArray<Roster> next)
     {
-        var tip = Tip;
-        var rosters = await Tree.RostersAtAsync(tip);
-        var keys = Replica.State.SealKeys;
-        var asksAll = !_knowsRoster;
-        var round = _courier.Visit(NodesOf(rosters).Union(asksAll ? await _home.NodesAsync() : []));
-        _knowsRoster = await round.UntilAsync(async files =>
-        {
-            tip = Tip;
-            rosters = await Tree.RostersAtAsync(tip);
-            return HasMajority(rosters, files, _ => true);
-        });
-        if (!_knowsRoster)
-            return asksAll && keys == Replica.State.SealKeys ? NoMajority(rosters, round) : await FindTipAsync();
-        if (IsFirm(tip, rosters, round.Answered))
-            _firm = tip;
-        return tip;
+        var current = await Tree.ConfigurationsAtAsync(predecessor);
+        var candidacy = BeginElection(NodesOf([.. current, .. next]));
+        var round = _replicator.Sync(candidacy.Followers);
+        if (!await round.UntilAsync(files => HasSteppedDown || HasMajority(current, files, file => file.Term == candidacy.Term)))
+            return NoMajority(current, round);
+        return await BeginTermAsync(candidacy, predecessor, next, isBootstrap: false);
     }
 
-    private async Task<Outcome<NotePlace>> BeginTermAsync(NotePlace tip, ImmutableArray<Roster> next)
+    private Leadership BeginElection(IEnumerable<NodeId> nodes)
     {
-        var inForce = await Tree.RostersAtAsync(tip);
-        var claim = Claim(NodesOf([.. inForce, .. next]));
-        var round = _courier.Visit(claim.Nodes);
-        if (!await round.UntilAsync(files => _courier.Delivery is null || HasMajority(inForce, files, file => file.Term == claim.Term)))
-            return NoMajority(inForce, round);
-        return await OpenAsync(claim, tip, next, isFounding: false);
+        Replica.BeginElection(LogOrder.NextTerm(Replica.CurrentTerm, _time.GetUtcNow(), RandomIds.NextMark()));
+        var candidacy = new Leadership(Replica.CurrentTerm, [.. nodes], LastEntry: null);
+        _replicator.Lead(candidacy);
+        return candidacy;
     }
 
-    private Delivery Claim(IEnumerable<NodeId> nodes)
+    // Commits the term's first entry. Like Raft's no-op entry, it also commits the entries that earlier leaders left uncommitted.
+    private async Task<Outcome<NotePlace>> BeginTermAsync(
+        Leadership candidacy,
+        NotePlace predecessor,
+        ImmutableArray<Roster> configurations,
+        bool isBootstrap
+    )
     {
-        Replica.State = Replica.State with { Term = TermAfter(Replica.State.Term, _time.GetUtcNow(), RandomIds.NextMark()) };
-        return _courier.Delivery = new Delivery(Replica.State.Term, [.. nodes], Through: null);
-    }
+        var previous = predecessor == NotePlace.Start ? null : await Tree.TermOfAsync(predecessor);
 
-    private async Task<Outcome<NotePlace>> OpenAsync(Delivery claim, NotePlace tip, ImmutableArray<Roster> rosters, bool isFounding)
-    {
-        var noted = tip == NotePlace.Start ? null : (await Tree.TermOfAsync(tip)).Origin;
-
-        // A claim stands behind all that its file had. If that was news, the term would cut it off.
-        if (_courier.Delivery is null || Tip != tip)
+        // Raft's election restriction: if a voter had a newer entry, this term would cut that entry off.
+        if (HasSteppedDown || Replica.LastEntry != predecessor)
             return LedgerRefusals.Stale;
-        var opening = new TermNote
+        var start = new TermNote
         {
-            Account = _home.Origin.Name,
-            Follows = tip,
-            Rosters = rosters,
-            Origin = noted?.Revision > _home.Origin.Revision ? noted : _home.Origin,
-            IsFounding = isFounding,
+            Account = _host.Origin.Name,
+            Follows = predecessor,
+            Rosters = configurations,
+            Origin = previous?.Origin.Revision > _host.Origin.Revision ? previous.Origin : _host.Origin,
+            IsFounding = isBootstrap,
         };
-        return await DeliverAsync(claim, Tree.Add(tip with { Term = claim.Term }, [opening]));
+        var first = Tree.BeginTerm(candidacy.Term, start, previous?.Rosters ?? []);
+        return await CommitAsync(candidacy, first);
     }
 
-    private async Task<Outcome<NotePlace>> DeliverAsync(Delivery delivery, NotePlace last)
+    // Raft's AppendEntries: replicates the log up to the last entry, and waits until the commit rule holds.
+    private async Task<Outcome<NotePlace>> CommitAsync(Leadership leadership, NotePlace last)
     {
-        _courier.Delivery = delivery with { Through = last };
-        var rosters = await Tree.RostersAtAsync(last);
-        var round = _courier.Visit(NodesOf(rosters));
-        await round.UntilAsync(files => _courier.Delivery is null || IsFirm(last, rosters, files));
-        if (IsFirm(last, rosters, round.Answered))
-            return _firm = last;
-        return _courier.Delivery is null ? LedgerRefusals.Stale : NoMajority(rosters, round);
+        _replicator.Lead(leadership with { LastEntry = last });
+        var configurations = await Tree.ConfigurationsAtAsync(last);
+        var round = _replicator.Sync(NodesOf(configurations));
+        await round.UntilAsync(files => HasSteppedDown || IsCommitted(last, configurations, files));
+        if (Replica.TryCommit(last, configurations, round.Answered))
+            return last;
+        return HasSteppedDown ? LedgerRefusals.Stale : NoMajority(configurations, round);
     }
 
-    private Refusal NoMajority(ImmutableArray<Roster> rosters, FanOut round) =>
-        Doubted.Intersect(NodesOf(rosters)).ToList() is [var node, ..]
-            ? LedgerRefusals.Doubted(_home.Origin.Name, node)
-            : LedgerRefusals.NoMajority(_home.Origin.Name, rosters, round);
+    private Refusal NoMajority(ImmutableArray<Roster> configurations, FanOut round) =>
+        UnverifiedNodes.Intersect(NodesOf(configurations)).ToList() is [var node, ..]
+            ? LedgerRefusals.Unverified(_host.Origin.Name, node)
+            : LedgerRefusals.NoMajority(_host.Origin.Name, configurations, round);
 }

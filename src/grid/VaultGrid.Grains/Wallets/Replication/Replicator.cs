@@ -3,166 +3,234 @@ using VaultGrid.Enclave.Contracts;
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>
-/// Reads each holder's file to its end, and appends what it lacks of the writer's log. A holder has one call at a time, and waits for no
-/// other. Used on the turns of one activation.
+/// Reads each holder's file to its end and, for a leader, appends the records that the file lacks. Each holder has one call in flight, and
+/// a slow holder delays no other. Not thread-safe: one activation owns it.
 /// </summary>
-internal sealed class Replicator(ILogHost home, LedgerReplica draft, EntryTree tree)
+internal sealed class Replicator(ILogHost host, LedgerReplica replica, EntryTree tree)
 {
-    private static readonly Refusal Garbled = new(RefusalCode.GridUnavailable, "its answer doesn't fit its file");
-    private static readonly Refusal Unsealed = new(RefusalCode.GridUnavailable, "its file has records without a known seal");
+    private static readonly Refusal Inconsistent = new(RefusalCode.GridUnavailable, "the holder's answer contradicts its ledger file");
+    private static readonly Refusal Unsealed = new(
+        RefusalCode.GridUnavailable,
+        "the holder's ledger file has records without a valid seal"
+    );
 
-    private readonly Dictionary<NodeId, SingleFlight<Outcome<HolderFile>>> _visits = [];
-    private readonly HashSet<NodeId> _answering = [];
-    private readonly LedgerSeals _seals = new(draft);
+    private readonly Dictionary<NodeId, SharedCall<Outcome<HolderFile>>> _syncs = [];
+    private readonly HashSet<NodeId> _reachable = [];
+    private readonly LedgerSeals _seals = new(replica);
+    private ImmutableArray<NodeId> _trustedByOperator = [];
+    private Leadership? _leadership;
 
-    /// <summary>What is to be written; null where files are only read. It ends once a later term is known.</summary>
-    public Delivery? Delivery
+    /// <summary>Null unless this replica is a candidate or the leader. Seeing a higher term ends both.</summary>
+    public Leadership? Leadership => _leadership?.Term == replica.CurrentTerm ? _leadership : null;
+
+    private SealLookahead Lookahead => field ??= new(host, replica, _seals);
+
+    public void Lead(Leadership leadership) => _leadership = leadership;
+
+    public void StepDown() => _leadership = null;
+
+    /// <summary>Has a leader replicate to these nodes too, so that they can catch up before they become voters.</summary>
+    public void AddLearners(ImmutableArray<NodeId> nodes)
     {
-        get => field?.Term == draft.State.Term ? field : null;
-        set;
+        if (Leadership is { LastEntry: not null } leadership)
+            _leadership = leadership with { Followers = [.. leadership.Followers.Union(nodes)] };
     }
 
-    /// <summary>The nodes whose records need no seal, by a person's word.</summary>
-    public ImmutableArray<NodeId> Believed { get; set; } = [];
+    /// <summary>Syncs with the nodes in parallel. Each answer comes from a call that starts after this one.</summary>
+    public FanOut Sync(IEnumerable<NodeId> nodes) => new([.. nodes.Select(node => (node, JoinNextSyncAsync(node)))]);
 
-    private SealLookahead Later => field ??= new(home, draft, _seals);
-
-    public FanOut Visit(IEnumerable<NodeId> nodes) => new([.. nodes.Select(node => (node, VisitsOf(node).AskAsync()))]);
-
-    private SingleFlight<Outcome<HolderFile>> VisitsOf(NodeId node) =>
-        _visits.TryGetValue(node, out var visits) ? visits : _visits[node] = new(() => VisitAsync(node));
-
-    private async Task<Outcome<HolderFile>> VisitAsync(NodeId node)
+    /// <summary>Syncs with the nodes once, and accepts their records without valid seals.</summary>
+    public async Task SyncTrustingAsync(ImmutableArray<NodeId> nodes)
     {
-        // After a surprise the file is read to its end before anything more is offered.
-        for (var offers = true; ; )
+        _trustedByOperator = nodes;
+        try
         {
-            var delivery = Delivery?.Nodes.Contains(node) is true ? Delivery : null;
-            var visit = await (offers && delivery is not null ? DeliverAsync(node, delivery) : ExchangeAsync(node, []));
-            if (!visit.Is(out var wasAtEnd, out var refusal))
-                return refusal;
-            if (wasAtEnd && (offers || delivery is null))
-                return draft.State.FileOf(node);
-            offers = wasAtEnd;
+            await Sync(nodes).All;
+        }
+        finally
+        {
+            _trustedByOperator = [];
         }
     }
 
-    private async Task<Outcome<bool>> DeliverAsync(NodeId node, Delivery delivery)
+    private static bool WasAtEnd(Outcome<bool> exchange) => exchange is { Refusal: null, Value: true };
+
+    private Task<Outcome<HolderFile>> JoinNextSyncAsync(NodeId node)
     {
-        var file = draft.State.FileOf(node);
+        if (!_syncs.TryGetValue(node, out var sync))
+            _syncs[node] = sync = new();
+        return sync.RunAsync(() => SyncAsync(node), Freshness.StartedAfterNow);
+    }
 
-        // A sealed claim would have ended the delivery. This one closes only its own file.
-        if (file.Term > delivery.Term)
-            return (await ExchangeAsync(node, [])).Then<bool>(wasAtEnd => wasAtEnd ? Doubt(node) : false);
-
-        var due = new List<LedgerRecord>();
-        if (_seals.PieceFor(node) is var piece && !file.Pieces.Contains(piece))
-            due.Add(LedgerRecord.Of(piece));
-        if (file.Label == 0)
-            due.Add(LedgerRecord.Label(RandomIds.NextMark()));
-        if (file.Term < delivery.Term)
-            due.Add(LedgerRecord.Claim(delivery.Term));
-        if (delivery.Through is null || delivery.Through == file.Tip)
-            return await ExchangeAsync(node, due);
-
-        // No backlog is loaded for a node that is still down.
-        if (!_answering.Contains(node) && await ExchangeAsync(node, []) is not { Refusal: null, Value: true } and var probed)
-            return probed;
-        var way = await tree.WayAsync(file.Tip, delivery.Through);
-        if (way.LeavesStrays)
+    private async Task<Outcome<HolderFile>> SyncAsync(NodeId node)
+    {
+        var mayAppend = true;
+        while (true)
         {
-            // Stored first, since the file won't end in that branch afterwards.
-            tree.KeepStray(file.Tip);
-            if (!await home.SaveAsync(draft))
+            var leadership = Leadership?.Followers.Contains(node) is true ? Leadership : null;
+            Outcome<bool> exchange;
+            if (mayAppend && leadership is not null)
+                exchange = await ReplicateAsync(node, leadership);
+            else
+                exchange = await ReadPageAsync(node);
+            if (!exchange.Is(out var wasAtEnd, out var refusal))
+                return refusal;
+            if (wasAtEnd && (mayAppend || leadership is null))
+                return replica.State.FileOf(node);
+
+            // A file that showed unknown records is read to its end before the next append.
+            mayAppend = wasAtEnd;
+        }
+    }
+
+    private async Task<Outcome<bool>> ReplicateAsync(NodeId node, Leadership leadership)
+    {
+        var file = replica.State.FileOf(node);
+
+        // A sealed claim of a higher term would have deposed this leader. So this claim is unsealed, and disqualifies only its own file.
+        if (file.Term > leadership.Term)
+        {
+            var read = await ReadPageAsync(node);
+            return WasAtEnd(read) ? MarkUnverified(node) : read;
+        }
+
+        var pending = MissingPreamble(file, leadership);
+        if (leadership.LastEntry is null || leadership.LastEntry == file.Tip)
+            return await CompareAndAppendAsync(node, pending);
+
+        // Probe first, so that no entries are loaded from the database for a node that is still down.
+        if (!_reachable.Contains(node))
+        {
+            var probe = await ReadPageAsync(node);
+            if (!WasAtEnd(probe))
+                return probe;
+        }
+
+        var path = await tree.PathAsync(file.Tip, leadership.LastEntry);
+        if (path.OrphansBranch)
+        {
+            // Save the orphaned branch first: after the append, the file's last entry no longer points to it.
+            replica.AddOrphanedBranch(file.Tip);
+            if (!await host.SaveAsync(replica))
                 return LedgerRefusals.Stale;
         }
 
-        await foreach (var page in way.Pages)
+        await foreach (var page in path.Pages)
         {
-            due.AddRange(page);
-            while (AppendLedgerCall.FirstPage(due.Select(record => record.Bytes)).Count is > 0 and var fitting)
+            pending.AddRange(page);
+            while (AppendLedgerCall.FirstPage(pending.Select(record => record.Bytes)).Count is > 0 and var fitting)
             {
-                if (await ExchangeAsync(node, due[..fitting]) is not { Refusal: null, Value: true } and var stopped)
-                    return stopped;
-                due.RemoveRange(0, fitting);
+                var appended = await CompareAndAppendAsync(node, pending[..fitting]);
+                if (!WasAtEnd(appended))
+                    return appended;
+                pending.RemoveRange(0, fitting);
             }
         }
 
         return true;
     }
 
-    // True where the known position was the file's end, so that the records are stored.
-    private async Task<Outcome<bool>> ExchangeAsync(NodeId node, List<LedgerRecord> due)
+    // Before a leader's entries, a file needs its share of the seal key, a label, and the claim of the leader's term.
+    private List<LedgerRecord> MissingPreamble(HolderFile file, Leadership leadership)
     {
-        var file = draft.State.FileOf(node);
-        var offered = _seals.Seal(file, due).ToList();
-        _answering.Remove(node);
-        if (!(await home.AppendAsync(node, file.Position(), offered.ConvertAll(one => one.Stored))).Is(out var page, out var refusal))
+        var records = new List<LedgerRecord>();
+        var share = _seals.ShareFor(file.Node);
+        if (!file.Pieces.Contains(share))
+            records.Add(LedgerRecord.Of(share));
+        if (file.Label == 0)
+            records.Add(LedgerRecord.Label(RandomIds.NextMark()));
+        if (file.Term < leadership.Term)
+            records.Add(LedgerRecord.Claim(leadership.Term));
+        return records;
+    }
+
+    private Task<Outcome<bool>> ReadPageAsync(NodeId node) => CompareAndAppendAsync(node, []);
+
+    // True if the file ended at the known position, and so stored the records. Otherwise the replica learns the file's next page.
+    private async Task<Outcome<bool>> CompareAndAppendAsync(NodeId node, List<LedgerRecord> records)
+    {
+        var file = replica.State.FileOf(node);
+        var sent = _seals.Seal(file, records).ToList();
+        _reachable.Remove(node);
+        var answer = await host.AppendAsync(node, file.Position(), sent.ConvertAll(one => one.Stored));
+        if (!answer.Is(out var page, out var refusal))
             return refusal;
 
-        var shown = _seals.Check(file, page.Notes);
+        var received = _seals.Verify(file, page.Notes);
         var next = page.Fit switch
         {
-            LedgerFit.AtEnd when shown.Count == 0 => offered.Aggregate(file, Quorum.After),
-            LedgerFit.Behind when shown.Count > 0 => shown.Aggregate(file, Quorum.After),
-            LedgerFit.Contradicted when shown.Count == 0 && file.Count > 0 => file.Contradicted(),
+            LedgerFit.AtEnd when received.Count == 0 => sent.Aggregate(file, HolderFiles.After),
+            LedgerFit.Behind when received.Count > 0 => received.Aggregate(file, HolderFiles.After),
+            LedgerFit.Contradicted when received.Count == 0 && file.Count > 0 => file.RolledBack(),
             _ => null,
         };
         if (next is null || next.Position() != page.Next)
-            return Garbled;
+            return Inconsistent;
 
-        // A seal vouches for the notes before it too, since its writer had taken them.
-        var isBelieved = shown.Exists(one => !one.IsSealed) && await IsBelievedAsync(node);
-        var endsUnsealed = shown.FindLast(one => one.IsSealed || IsNote(one)) is { IsSealed: false };
-        if (!isBelieved && endsUnsealed && !await Later.VouchForAsync(next, page.End))
-            return Doubt(node);
+        // A valid seal also vouches for the entries before it, which the sealing leader had accepted.
+        var isTrusted = received.Exists(one => !one.IsSealed) && await IsTrustedAsync(node);
+        var endsUnsealed = received.FindLast(one => one.IsSealed || one.IsEntry) is { IsSealed: false };
+        if (!isTrusted && endsUnsealed)
+        {
+            if (!await Lookahead.FindSealAsync(next, page.End))
+                return MarkUnverified(node);
+        }
 
-        _answering.Add(node);
-        foreach (var filed in shown.Where(one => isBelieved || one.IsSealed || IsNote(one)))
+        _reachable.Add(node);
+        foreach (var filed in received.Where(one => isTrusted || one.IsSealed || one.IsEntry))
             Learn(filed);
         next = next with { IsDoubted = false };
         if (next != file)
-            draft.State = draft.State.With(next);
-        if (shown.Count > 0 && draft.Unsaved.Count >= EntryTree.PageLength && !await home.SaveAsync(draft))
-            return LedgerRefusals.Stale;
-        return page.Fit == LedgerFit.AtEnd;
+            replica.UpdateFile(next);
 
-        static bool IsNote(FiledRecord filed) => filed.Record.Kind == LedgerRecordKind.Note;
+        // A long log is saved page by page, to bound the replica's memory.
+        if (received.Count > 0 && replica.Unsaved.Count >= EntryTree.PageLength)
+        {
+            if (!await host.SaveAsync(replica))
+                return LedgerRefusals.Stale;
+        }
+
+        return page.Fit == LedgerFit.AtEnd;
     }
 
-    private async Task<bool> IsBelievedAsync(NodeId node) =>
-        Believed.Contains(node)
-        || Quorum.IsBelieved(node, [.. (await home.HoldersAsync()).Union(Quorum.NodesOf(draft.State.Rosters))]);
-
-    private Refusal Doubt(NodeId node)
+    private async Task<bool> IsTrustedAsync(NodeId node)
     {
-        if (draft.State.FileOf(node) is { IsDoubted: false } file)
-            draft.State = draft.State.With(file with { IsDoubted = true });
+        if (_trustedByOperator.Contains(node))
+            return true;
+        var holders = await host.HoldersAsync();
+        return LedgerSeals.IsExempt(node, [.. holders.Union(Quorum.NodesOf(replica.State.Rosters))]);
+    }
+
+    private Refusal MarkUnverified(NodeId node)
+    {
+        if (replica.State.FileOf(node) is { IsDoubted: false } file)
+            replica.UpdateFile(file with { IsDoubted = true });
         return Unsealed;
     }
 
     private void Learn(FiledRecord filed)
     {
         var record = filed.Record;
+        if (record.Kind == LedgerRecordKind.Claim)
+        {
+            // A rival may have drawn the same term, so a candidate gives up on reading a claim of its term that it didn't see stored.
+            if (Leadership is { LastEntry: null } candidacy && candidacy.Term == record.Value)
+                StepDown();
+            replica.ObserveTerm(record.Value);
+        }
+        else if (filed.IsEntry)
+        {
+            replica.Receive(record);
 
-        // Another writer may have drawn the very same term. Only claims that are known to be one's own are counted.
-        if (record.Kind == LedgerRecordKind.Claim && Delivery is { Through: null } claiming && claiming.Term == record.Value)
-            Delivery = null;
-        if (record.Kind is LedgerRecordKind.Claim or LedgerRecordKind.Note && record.Value > draft.State.Term)
-            draft.State = draft.State with { Term = record.Value };
-        if (record.Kind != LedgerRecordKind.Note)
-            return;
-        if (record.Place.IsAfter(draft.State.Tip))
-            draft.State = draft.State with { IsBehind = true };
-        draft.Add(record);
-
-        // Every seated file has a piece of this key. Some may lack that of a founder who lost a race.
-        if (record.Place == draft.State.Tip && filed.Key is { } key)
-            _seals.Prefer(key);
+            // Every voter has a share of the newest entry's seal key. Some may lack the key of a bootstrap that lost a race.
+            if (record.Place == replica.LastEntry && filed.Key is { } key)
+                replica.PreferSealKey(key);
+        }
     }
 }
 
-/// <param name="Term">The writer's term.</param>
-/// <param name="Nodes">Whose files it writes.</param>
-/// <param name="Through">The end of its log; null while it only claims the term.</param>
-internal sealed record Delivery(long Term, ImmutableArray<NodeId> Nodes, NotePlace? Through);
+/// <summary>What a candidate or leader replicates, and to whom.</summary>
+/// <param name="Term">The term that the candidate or leader has claimed.</param>
+/// <param name="Followers">The nodes whose files are written: voters and learners.</param>
+/// <param name="LastEntry">The end of the leader's log. Null for a candidate, which only collects votes.</param>
+internal sealed record Leadership(long Term, ImmutableArray<NodeId> Followers, NotePlace? LastEntry);

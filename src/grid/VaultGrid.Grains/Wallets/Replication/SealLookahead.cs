@@ -2,38 +2,40 @@ using VaultGrid.Enclave.Contracts;
 
 namespace VaultGrid.Grains.Wallets;
 
-/// <summary>Looks ahead in a file whose first key is lost, for the seal of a wallet that has taken it as it was.</summary>
-internal sealed class SealLookahead(ILogHost home, LedgerReplica draft, LedgerSeals seals)
+/// <summary>
+/// Reads ahead in a file whose first seal key is lost. A later valid seal proves that a leader accepted the earlier records.
+/// </summary>
+internal sealed class SealLookahead(ILogHost host, LedgerReplica replica, LedgerSeals seals)
 {
     private readonly HashSet<(NodeId, LedgerPosition)> _vouched = [];
-    private readonly Dictionary<NodeId, (LedgerPosition End, int Keys)> _inVain = [];
+    private readonly Dictionary<NodeId, (LedgerPosition End, int Keys)> _failedSearches = [];
 
-    /// <summary>True where a known seal follows the file's position.</summary>
-    public async Task<bool> VouchForAsync(HolderFile file, LedgerPosition end)
+    /// <summary>True if a record with a valid seal follows the file's known position.</summary>
+    public async Task<bool> FindSealAsync(HolderFile file, LedgerPosition end)
     {
         if (_vouched.Contains((file.Node, file.Position())))
             return true;
-        var search = (end, draft.State.SealKeys.Length);
-        if (_inVain.GetValueOrDefault(file.Node) == search)
+        var search = (end, replica.State.SealKeys.Length);
+        if (_failedSearches.GetValueOrDefault(file.Node) == search)
             return false;
 
         var passed = new List<(NodeId, LedgerPosition)>();
         while (file.Count < end.Count)
         {
             passed.Add((file.Node, file.Position()));
-            var read = await home.AppendAsync(file.Node, file.Position(), []);
-            if (!read.Is(out var page, out _) || seals.Check(file, page.Notes) is not [_, ..] shown)
+            var read = await host.AppendAsync(file.Node, file.Position(), []);
+            if (!read.Is(out var page, out _) || seals.Verify(file, page.Notes) is not [_, ..] received)
                 return false;
-            if (shown.Exists(one => one.IsSealed))
+            if (received.Exists(one => one.IsSealed))
             {
                 _vouched.UnionWith(passed);
                 return true;
             }
 
-            file = shown.Aggregate(file, Quorum.After);
+            file = received.Aggregate(file, HolderFiles.After);
         }
 
-        _inVain[file.Node] = search;
+        _failedSearches[file.Node] = search;
         return false;
     }
 }

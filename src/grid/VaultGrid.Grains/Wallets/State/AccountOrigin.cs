@@ -2,7 +2,9 @@ using System.Text;
 
 namespace VaultGrid.Grains.Wallets;
 
-/// <summary>What an account is, as opposed to what it has done. Its ledger keeps that, to open it again. Pure.</summary>
+/// <summary>
+/// An account's origin is its definition: name, chain, address and key. The ledger keeps it, to reopen a lost account. Pure.
+/// </summary>
 internal static class AccountOrigin
 {
     public static WalletAccount Origin(this WalletAccount account) =>
@@ -14,7 +16,7 @@ internal static class AccountOrigin
             Path = account.Path,
         }.With(account);
 
-    /// <summary>The account with all of an origin that can change.</summary>
+    /// <summary>The account with a newer definition's key, chain rule and revision.</summary>
     public static WalletAccount With(this WalletAccount account, WalletAccount origin) =>
         account.WithKeyOf(origin) with
         {
@@ -46,20 +48,25 @@ internal static class AccountOrigin
             ImportedPath = origin.ImportedPath,
         };
 
-    /// <summary>Anybody can claim an address as their own. That must keep neither its key's holders nor another customer from it.</summary>
+    /// <summary>
+    /// The value that must be unique among accounts. It includes the key, since anybody can claim an address as their own, and such a claim
+    /// must not lock out the address's real owner.
+    /// </summary>
     public static string Place(this WalletAccount account) =>
         $"{account.Chain} {account.Address} {account.Key?.ToString() ?? $"own {string.Join(',', account.Clusters)}"}";
 
-    /// <summary>An account that takes a forgotten one's name for another address gets another ledger.</summary>
+    /// <summary>
+    /// The ledger's name includes a hash of chain and address, so a new account with a lost one's name gets its own ledger.
+    /// </summary>
     public static string LedgerName(this WalletAccount account) => account.Name + account.LedgerSuffix();
 
     public static string LedgerSuffix(this WalletAccount account) =>
         $".{Hash256.Sha256(Encoding.UTF8.GetBytes($"{account.Chain} {account.Address}")).ToString()[2..18]}";
 
-    /// <summary>Null for a ledger that is no account's.</summary>
+    /// <summary>The account name in a ledger's name; null if the name is malformed.</summary>
     public static string? AccountOf(string ledger) =>
         ledger.Split('.') is [var name, _] && WalletNames.CheckChosenName(name) is null ? name : null;
 
-    /// <summary>The account whose ledger has an account's notes: a deposit address has none of its own.</summary>
+    /// <summary>The account whose ledger holds this account's entries: itself or, for a deposit address, its parent.</summary>
     public static string OwnerOf(string account) => WalletNames.AsDepositAddress(account)?.Account ?? account;
 }

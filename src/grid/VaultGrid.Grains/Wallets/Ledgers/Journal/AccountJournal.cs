@@ -2,30 +2,32 @@ using Orleans.Storage;
 
 namespace VaultGrid.Grains.Wallets;
 
-/// <summary>An account's notes in the audit logs, where 0.4.0 wrote them, and where they go until most holders are upgraded.</summary>
+/// <summary>
+/// An account's legacy journal: lines in the enclaves' audit logs, as 0.4.0 wrote them. Used until most holders support ledgers.
+/// </summary>
 internal sealed class AccountJournal(
     IGrainFactory grains,
     IWalletStore store,
     AccountState row,
-    EntryApplier intake,
+    EntryApplier applier,
     IGrainStorageSerializer serializer,
     TimeProvider time
 )
 {
-    private bool _isIntroduced;
+    private bool _hasAccountLine;
 
-    /// <summary>Takes in the lines that are new to the account's row.</summary>
-    public async Task<Refusal?> TakeInAsync(LedgerReplica draft, bool acceptsLacks)
+    /// <summary>Applies the journal lines that the account has not read yet.</summary>
+    public async Task<Refusal?> ReplayAsync(LedgerReplica replica, bool acceptsLoss)
     {
-        if ((await grains.Ledgers().IndexJournalAsync(CancellationToken.None)).Refusal is { } unread)
-            return unread.ToRefusal();
-        var isClosed = await IsClosedAsync();
-        draft.State = draft.State with { AwaitsLines = !isClosed };
-        return await ReadAsync(draft, lines => intake.TakeAsync(lines, draft, acceptsLacks));
+        if ((await grains.Ledgers().IndexJournalAsync(CancellationToken.None)).Refusal is { } indexFailure)
+            return indexFailure.ToRefusal();
+        var isComplete = await IsFullyIndexedAsync();
+        replica.MarkJournalRead(isComplete);
+        return await ReadAsync(replica, lines => applier.ApplyAsync(lines, replica, acceptsLoss));
     }
 
     /// <summary>True once the index has every node's lines.</summary>
-    public async Task<bool> IsClosedAsync()
+    public async Task<bool> IsFullyIndexedAsync()
     {
         foreach (var cluster in await ClustersAsync())
         {
@@ -36,39 +38,37 @@ internal sealed class AccountJournal(
         return true;
     }
 
-    /// <summary>Hands out the indexed lines that are new to the account's row, in pages.</summary>
-    public async Task<Refusal?> ReadAsync(LedgerReplica draft, Func<List<WalletNote>, Task<Refusal?>> take)
+    /// <summary>Passes the account's unread journal lines to a callback page by page, and advances the read position.</summary>
+    public async Task<Refusal?> ReadAsync(LedgerReplica replica, Func<List<WalletNote>, Task<Refusal?>> apply)
     {
         var name = JournalIndex.NameOf(row.Account.Name);
         foreach (var cluster in await ClustersAsync())
         {
-            var taken = draft.State.Journals.FirstOrDefault(place => place.Term == cluster.Number) ?? new(cluster.Number, 0);
-            while (
-                await store.ListRecordsAsync(name, taken with { Number = taken.Number + 1 }, EntryTree.PageLength) is [.., var last] page
-            )
+            var read = replica.State.Journals.FirstOrDefault(place => place.Term == cluster.Number) ?? new(cluster.Number, 0);
+            while (await store.ListRecordsAsync(name, read with { Number = read.Number + 1 }, EntryTree.PageLength) is [.., var last] page)
             {
-                if (await take([.. page.Select(record => record.ToNote(serializer))]) is { } refusal)
+                if (await apply([.. page.Select(record => record.ToEntry(serializer))]) is { } refusal)
                     return refusal;
-                draft.State = draft.State with { Journals = draft.State.Journals.Remove(taken).Add(last.Place) };
-                taken = last.Place;
+                replica.AdvanceJournal(read, last.Place);
+                read = last.Place;
             }
         }
 
         return null;
     }
 
-    /// <summary>Null where one of the nodes has the notes' lines.</summary>
-    public async Task<Refusal?> WriteAsync(ImmutableArray<NodeId> nodes, List<WalletNote> notes)
+    /// <summary>Writes entries as journal lines. Returns null once at least one node has stored them.</summary>
+    public async Task<Refusal?> WriteAsync(ImmutableArray<NodeId> nodes, List<WalletNote> entries)
     {
         if (nodes.IsEmpty)
             return LedgerRefusals.Stale;
-        WalletNote[] introduction = _isIntroduced ? [] : [AccountNote.Of(row.Account)];
-        var payments = notes.OfType<PayoutNote>().SelectMany(note => note.Payments, (_, payment) => payment.ToNote());
+        WalletNote[] accountLine = _hasAccountLine ? [] : [AccountNote.Of(row.Account)];
+        var payments = entries.OfType<PayoutNote>().SelectMany(entry => entry.Payments, (_, payment) => payment.ToNote());
         var refusal = await new JournalWriter(grains, time).WriteAsync(
             [.. nodes],
-            [.. introduction, .. notes.OfType<AddressNote>(), .. payments]
+            [.. accountLine, .. entries.OfType<AddressNote>(), .. payments]
         );
-        _isIntroduced |= refusal is null;
+        _hasAccountLine |= refusal is null;
         return refusal;
     }
 

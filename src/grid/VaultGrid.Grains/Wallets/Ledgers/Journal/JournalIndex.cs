@@ -4,8 +4,8 @@ using VaultGrid.Grains.Audit;
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>
-/// Sorts the notes that 0.4.0 wrote into the audit logs by account, so that a log is read once and not by every account. A cluster's is
-/// closed once all its enclaves hold ledgers.
+/// Indexes the legacy journal's lines by account, so that each audit log is read once rather than by every account. A cluster's index is
+/// closed once all its enclaves support ledgers.
 /// </summary>
 internal sealed class JournalIndex(IGrainFactory grains, IWalletStore store, IAuditStore logs, IGrainStorageSerializer serializer)
 {
@@ -16,38 +16,41 @@ internal sealed class JournalIndex(IGrainFactory grains, IWalletStore store, IAu
 
     private static CancellationToken Never => CancellationToken.None;
 
-    /// <summary>Where an account's lines are stored. A line's term is its cluster, and its number its place in the log.</summary>
+    /// <summary>
+    /// The name under which an account's lines are stored like entries: the cluster as term, the audit log position as index.
+    /// </summary>
     public static string NameOf(string account) => $"journal of {account}";
 
-    public static string WayBackOf(AccountNote lost) => $"the database has forgotten that {lost.Describe()}: 'vaultgrid wallet open' it so";
+    public static string ReopenAdvice(AccountNote lost) =>
+        $"the database has forgotten that {lost.Describe()}: 'vaultgrid wallet open' it so";
 
-    /// <summary>Merges the audit logs, and stores their new notes.</summary>
-    public async Task<bool> UpdateAsync()
+    /// <summary>Merges each cluster's audit logs, and indexes their new journal lines.</summary>
+    public async Task UpdateAsync()
     {
-        await Task.WhenAll((await grains.AttachedAsync()).Nodes.GroupBy(node => node.Cluster).Select(UpdateAsync));
-        return true;
+        var site = await grains.AttachedAsync();
+        await Task.WhenAll(site.Nodes.GroupBy(node => node.Cluster).Select(UpdateAsync));
     }
 
-    /// <summary>The accounts that the journal has and the database lacks. Its lines don't suffice to open them.</summary>
+    /// <summary>The accounts that the journal names and the database lacks. Journal lines hold too little to reopen them.</summary>
     public async Task<List<AccountNote>> UnopenedAsync()
     {
         var noted = new List<AccountNote>();
         foreach (var cluster in (await grains.AttachedAsync()).Nodes.Select(node => node.Cluster).Distinct())
         {
             var records = await store.ListRecordsAsync(Accounts, new(cluster.Number, 0), int.MaxValue);
-            noted.AddRange(records.Select(record => (AccountNote)record.ToNote(serializer)));
+            noted.AddRange(records.Select(record => (AccountNote)record.ToEntry(serializer)));
         }
 
         var open = noted.Count == 0 ? [] : await store.AllAccountsAsync().Select(account => account.Name).ToHashSetAsync();
         return [.. noted.Distinct().Where(note => !open.Contains(note.Account))];
     }
 
-    /// <summary>Refuses an account in the place of such a one, unless it is that one.</summary>
+    /// <summary>Refuses to open an account that takes a lost account's name or address, unless both match.</summary>
     public async Task<Refusal?> CheckAsync(AccountNote opening)
     {
         var rivals = (await UnopenedAsync()).FindAll(lost => lost.Account == opening.Account || lost.IsAt(opening));
         return rivals is [var other, ..] && !rivals.Exists(lost => lost.Account == opening.Account && lost.IsAt(opening))
-            ? new Refusal(RefusalCode.WalletConflict, WayBackOf(other))
+            ? new Refusal(RefusalCode.WalletConflict, ReopenAdvice(other))
             : null;
     }
 
@@ -67,7 +70,7 @@ internal sealed class JournalIndex(IGrainFactory grains, IWalletStore store, IAu
             await AddAsync(cluster, position, Closed, []);
     }
 
-    // Answers the stored end, which never parts the two lines of a payment.
+    // Returns how far the audit log is indexed. That position never lies between the two lines of one payment.
     private async Task<long> ReadAsync(ClusterId cluster, long stored)
     {
         var reader = new JournalLines.Reader();

@@ -5,7 +5,7 @@ using static System.FormattableString;
 
 namespace VaultGrid.Grains.Wallets;
 
-/// <summary>Notes as entries of an audit log (docs/reference/formats.md, "The wallet's journal"). Pure.</summary>
+/// <summary>Encodes and parses the legacy journal's audit log lines (docs/reference/formats.md, "The wallet's journal"). Pure.</summary>
 internal static class JournalLines
 {
     private const string Account = "wallet.account",
@@ -17,7 +17,7 @@ internal static class JournalLines
 
     private static readonly Dictionary<string, PaymentFate> Fates = Enum.GetValues<PaymentFate>().ToDictionary(ActionOf);
 
-    /// <summary>A payment takes two lines, since an entry's subject is short. The first alone tells whether a database has it.</summary>
+    /// <summary>A payment needs two lines, since an audit entry's subject is short: first its id and fate, then its terms.</summary>
     public static IEnumerable<JournalLine> Of(WalletNote note) =>
         note switch
         {
@@ -31,7 +31,7 @@ internal static class JournalLines
             _ => throw new ArgumentException("A payment's note needs its terms.", nameof(note)),
         };
 
-    /// <summary>The notes among entries of a merged log. What no wallet can have written is passed over.</summary>
+    /// <summary>Parses the journal lines in a merged audit log, and skips malformed ones.</summary>
     public static IEnumerable<WalletNote> Read(IEnumerable<AuditEntry> entries)
     {
         var reader = new Reader();
@@ -46,7 +46,7 @@ internal static class JournalLines
         return $"{terms.To} {terms.Amount} {terms.Contract ?? None} {nonce ?? None} {terms.MaxFee} {does} {terms.Sweep ?? None}";
     }
 
-    // Only the origin, which is for people, can be too long.
+    // Only the description of the account's key can exceed the limit, and no code reads that description.
     private static string Cut(string subject) => subject[..Math.Min(subject.Length, AuditEntry.SubjectLimit)].TrimEnd();
 
     private static AccountNote? AccountOf(AuditEntry entry) =>
@@ -116,10 +116,10 @@ internal static class JournalLines
     {
         private readonly Dictionary<NodeId, PaymentNote> _begun = [];
 
-        /// <summary>The notes whose terms have not come.</summary>
+        /// <summary>The payments whose second line has not been read yet.</summary>
         public IEnumerable<WalletNote> Unfinished => _begun.Values;
 
-        /// <summary>The notes that end with this entry.</summary>
+        /// <summary>Reads one audit entry, and returns the journal records that it completes.</summary>
         public IEnumerable<WalletNote> Take(AuditEntry entry)
         {
             if (!entry.Action.StartsWith(JournalLine.Area, StringComparison.Ordinal))

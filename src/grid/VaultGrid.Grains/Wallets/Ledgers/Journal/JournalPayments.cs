@@ -1,11 +1,11 @@
 namespace VaultGrid.Grains.Wallets;
 
-/// <summary>How payments become notes of the journal, and notes payments again. Pure.</summary>
+/// <summary>Converts payments to legacy journal lines, and restores payments from such lines. Pure.</summary>
 internal static class JournalPayments
 {
     private const string Forgotten = "taken from the enclaves' logs after the database went back";
 
-    /// <summary>The note of a dropped payment, or else of a signed transaction: the newest, unless a hash is given.</summary>
+    /// <summary>The journal line for a payment's drop, or else for a signed transaction: the newest, unless a hash is given.</summary>
     public static PaymentNote ToNote(this Payment payment, string? hash = null)
     {
         var sent =
@@ -32,69 +32,69 @@ internal static class JournalPayments
         };
     }
 
-    /// <summary>True where a stored payment has what a note says, or has moved on from there.</summary>
-    public static bool Knows(this Payment? stored, PaymentNote note) =>
-        (stored, note.Fate) switch
+    /// <summary>True if the stored payment already reflects the journal line, or has moved past it.</summary>
+    public static bool Knows(this Payment? stored, PaymentNote line) =>
+        (stored, line.Fate) switch
         {
             (null, _) => false,
-            (_, PaymentFate.Sent) => stored.Versions.Any(version => version.Hash == note.Hash),
+            (_, PaymentFate.Sent) => stored.Versions.Any(version => version.Hash == line.Hash),
             _ when stored.LastSigned() is not null => true,
             ({ State: PaymentState.Dropped, FreesId: false }, _) => true,
-            (_, PaymentFate.Freed) => stored.Number > note.Number || (stored.FreesId && stored.Number == note.Number),
+            (_, PaymentFate.Freed) => stored.Number > line.Number || (stored.FreesId && stored.Number == line.Number),
             _ => false,
         };
 
-    /// <summary>True where the id has ended otherwise, or another order of it has been signed.</summary>
-    public static bool Contests(this Payment stored, PaymentNote note) =>
-        !stored.FreesId && !stored.Knows(note) && (stored.HasEnded() || (stored.LastSigned() is not null && !stored.IsOrderOf(note)));
+    /// <summary>True if the id has ended differently than the line says, or another order with that id was signed.</summary>
+    public static bool ConflictsWith(this Payment stored, PaymentNote line) =>
+        !stored.FreesId && !stored.Knows(line) && (stored.HasEnded() || (stored.LastSigned() is not null && !stored.IsOrderOf(line)));
 
-    /// <summary>The note that decides what has become of an id.</summary>
-    public static PaymentNote Decisive(IEnumerable<PaymentNote> notes) => notes.MaxBy(note => (note.Fate, note.Number))!;
+    /// <summary>The journal line that decides an id's state: the one with the gravest fate, and then the latest order.</summary>
+    public static PaymentNote Decisive(IEnumerable<PaymentNote> lines) => lines.MaxBy(line => (line.Fate, line.Number))!;
 
-    /// <summary>True where a payment is the order that a note is about, and no earlier one that has freed the id since.</summary>
-    public static bool IsOrderOf(this Payment payment, PaymentNote note) =>
-        (payment.Number, payment.Order) == (note.Number, note.Terms!.Order) && (payment.GivesWay || payment.Nonce == note.Terms.Nonce);
+    /// <summary>True if the line is about this order, and not about another order that used the same id.</summary>
+    public static bool IsOrderOf(this Payment payment, PaymentNote line) =>
+        (payment.Number, payment.Order) == (line.Number, line.Terms!.Order) && (payment.GivesWay || payment.Nonce == line.Terms.Nonce);
 
-    /// <summary>An order of which the database has nothing. Its purpose, its caller and its batch are lost.</summary>
-    public static Payment ToPayment(this PaymentNote note, WalletAccount account, AssetUnit asset, AssetUnit coin) =>
+    /// <summary>Rebuilds a lost payment from its journal line, which has no purpose, caller or batch.</summary>
+    public static Payment ToPayment(this PaymentNote line, WalletAccount account, AssetUnit asset, AssetUnit coin) =>
         new()
         {
             Account = account.Name,
-            Id = note.Id,
+            Id = line.Id,
             Number = account.Payments + 1,
-            Order = note.Terms!.Order,
+            Order = line.Terms!.Order,
             Chain = account.Chain,
-            To = note.Terms.To,
-            Amount = note.Terms.Amount,
+            To = line.Terms.To,
+            Amount = line.Terms.Amount,
             Asset = asset,
             Coin = coin,
             Purpose = Forgotten,
-            Nonce = note.Terms.Nonce,
-            Sweep = note.Terms.Sweep,
-            Versions = [VersionOf(note with { Hash = null })],
+            Nonce = line.Terms.Nonce,
+            Sweep = line.Terms.Sweep,
+            Versions = [VersionOf(line with { Hash = null })],
             Caller = "unknown",
-            Ordered = note.Time,
+            Ordered = line.Time,
         };
 
-    /// <summary>The payment as its notes have left it. The signed bytes are lost, so only the chain can take it further.</summary>
-    public static Payment After(this Payment payment, IReadOnlyList<PaymentNote> notes)
+    /// <summary>Applies journal lines to a payment. Lines hold no signed bytes, so the payment can be tracked but not sent again.</summary>
+    public static Payment After(this Payment payment, IReadOnlyList<PaymentNote> lines)
     {
-        var fate = Decisive(notes).Fate;
+        var fate = Decisive(lines).Fate;
         if (fate != PaymentFate.Sent)
             return payment.RecoveredAsDropped(fate, $"it had ended so; {Forgotten}");
 
-        var lost = notes.Where(note => note.Fate == PaymentFate.Sent && !payment.Knows(note)).DistinctBy(note => note.Hash);
-        return payment.RecoveredAsSent(Decisive(notes).Terms!.Nonce, lost.Select(VersionOf));
+        var lost = lines.Where(line => line.Fate == PaymentFate.Sent && !payment.Knows(line)).DistinctBy(line => line.Hash);
+        return payment.RecoveredAsSent(Decisive(lines).Terms!.Nonce, lost.Select(VersionOf));
     }
 
-    private static PaymentVersion VersionOf(PaymentNote note) =>
+    private static PaymentVersion VersionOf(PaymentNote line) =>
         new()
         {
             Transaction = default,
-            Cancels = note.Terms!.Cancels,
-            MaxFee = note.Terms.MaxFee,
-            FeeCeiling = note.Terms.MaxFee,
-            Expires = note.Time,
-            Hash = note.Hash,
+            Cancels = line.Terms!.Cancels,
+            MaxFee = line.Terms.MaxFee,
+            FeeCeiling = line.Terms.MaxFee,
+            Expires = line.Time,
+            Hash = line.Hash,
         };
 }

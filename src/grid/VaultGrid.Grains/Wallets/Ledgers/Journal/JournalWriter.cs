@@ -3,18 +3,18 @@ using VaultGrid.Grains.Enclaves;
 
 namespace VaultGrid.Grains.Wallets;
 
-/// <summary>Writes notes to enclaves.</summary>
+/// <summary>Writes journal lines into the enclaves' audit logs.</summary>
 internal sealed class JournalWriter(IGrainFactory grains, TimeProvider time)
 {
-    private const int NotesAtOnce = WalletNotesCall.Limit / 2;
+    private const int EntriesPerCall = WalletNotesCall.Limit / 2;
 
     // One enclave's disk is enough to go on. The others get this long, so that a node that hangs holds no payment up.
-    private static readonly TimeSpan OthersPatience = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan StragglerTimeout = TimeSpan.FromMilliseconds(250);
 
-    /// <summary>Null where one of the nodes has them, or where there is no node to ask.</summary>
-    public async Task<Refusal?> WriteAsync(List<NodeId> nodes, ImmutableArray<WalletNote> notes)
+    /// <summary>Returns null once each entry is stored by at least one node, or if there is no node to ask.</summary>
+    public async Task<Refusal?> WriteAsync(List<NodeId> nodes, ImmutableArray<WalletNote> entries)
     {
-        foreach (var some in notes.Chunk(NotesAtOnce))
+        foreach (var some in entries.Chunk(EntriesPerCall))
         {
             if (await WriteAsync(nodes, new WalletNotesCall([.. some.SelectMany(JournalLines.Of)])) is { } refusal)
                 return refusal;
@@ -23,18 +23,18 @@ internal sealed class JournalWriter(IGrainFactory grains, TimeProvider time)
         return null;
     }
 
-    /// <summary>The same for the lines of one call.</summary>
+    /// <summary>Sends one call's lines to all nodes. Returns null once at least one node has stored them.</summary>
     public async Task<Refusal?> WriteAsync(List<NodeId> nodes, WalletNotesCall call)
     {
         var answers = nodes.ConvertAll(node => AskAsync(node, call));
-        if (await UntakenAsync(answers) is { } refusal)
+        if (await RefusalOfAllAsync(answers) is { } refusal)
             return new Refusal(RefusalCode.GridUnavailable, $"no enclave takes the wallet's note ({refusal.Detail})");
-        await Task.WhenAll(answers).EndsWithinAsync(OthersPatience, time, CancellationToken.None);
+        await Task.WhenAll(answers).EndsWithinAsync(StragglerTimeout, time, CancellationToken.None);
         return null;
     }
 
     // Silos are upgraded before enclaves, and payments must go on in between: older enclaves don't know the call.
-    private static async Task<Refusal?> UntakenAsync(List<Task<Refusal?>> answers)
+    private static async Task<Refusal?> RefusalOfAllAsync(List<Task<Refusal?>> answers)
     {
         var refusals = new List<Refusal>();
         await foreach (var answer in Task.WhenEach(answers))

@@ -1,0 +1,39 @@
+namespace VaultGrid.Grains.Wallets;
+
+/// <summary>One account's deposit addresses and frozen deposits, as its ledger seeds, validates and restores them.</summary>
+internal interface IDepositReplay
+{
+    /// <summary>An entry for each deposit address in the database.</summary>
+    IAsyncEnumerable<AddressNote> ListAddressesAsync();
+
+    /// <summary>An entry for each frozen deposit in the database.</summary>
+    Task<IEnumerable<FreezeNote>> ListFreezesAsync();
+
+    /// <summary>An entry for each of these customer references that has an address in the database.</summary>
+    Task<IEnumerable<AddressNote>> FindAddressesAsync(IEnumerable<string> references);
+
+    /// <summary>Records that the ledger has these addresses, so that they may be given to callers.</summary>
+    Task MarkAddressesLoggedAsync(IReadOnlyList<AddressNote> entries);
+
+    /// <summary>The first block in which one of these addresses could be paid but was not watched; null if there is none.</summary>
+    Task<ulong?> FirstUnwatchedBlockAsync(IReadOnlyList<AddressNote> entries);
+
+    Task<List<AddressNote>> MissingAddressesAsync(IReadOnlyList<AddressNote> entries);
+
+    /// <summary>Derives and stores lost addresses again, and returns how many were added.</summary>
+    Task<Outcome<int>> RestoreAddressesAsync(IReadOnlyList<AddressNote> missing);
+
+    /// <summary>Opens the hidden account that sweeps the deposit address with this derivation index, unless it exists.</summary>
+    Task<Refusal?> ReopenSweepAccountAsync(uint index);
+
+    /// <summary>The deposits whose freeze state is newer in the entries than in the database.</summary>
+    Task<List<Movement>> MissingFreezesAsync(IEnumerable<WalletNote> entries);
+
+    Task<Refusal?> RestoreFreezesAsync(List<Movement> missing);
+
+    /// <summary>Gives the deposit addresses their derivation paths under the account's new key.</summary>
+    Task RewritePathsAsync();
+
+    /// <summary>Has the chain's watcher look for the account's deposits again, from this block on.</summary>
+    Task<Refusal?> RescanAsync(ulong block);
+}

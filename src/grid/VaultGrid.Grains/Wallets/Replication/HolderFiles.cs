@@ -1,0 +1,36 @@
+using VaultGrid.Enclave.Contracts;
+
+namespace VaultGrid.Grains.Wallets;
+
+/// <summary>Derives a follower's state (label, term, last entry) from the records in its append-only file. Pure.</summary>
+internal static class HolderFiles
+{
+    /// <summary>Bounds the seal key shares kept for each file. An honest file gains a share only when a seal key was lost.</summary>
+    public const int MaxShares = 8;
+
+    public static HolderFile FileOf(this LedgerState state, NodeId node) =>
+        state.Files.FirstOrDefault(file => file.Node == node) ?? new(node);
+
+    public static LedgerPosition Position(this HolderFile file) => new(file.Count, file.Length, file.Hash);
+
+    /// <summary>The file's state after one more record.</summary>
+    public static HolderFile After(this HolderFile file, FiledRecord filed)
+    {
+        var record = filed.Record;
+        var (count, length, hash) = filed.End;
+        file = file with { Count = count, Length = length, Hash = hash };
+        return record.Kind switch
+        {
+            LedgerRecordKind.Label => file with { Label = file.LostLabels.Contains(record.Value) ? 0 : record.Value },
+            LedgerRecordKind.Claim => file with { Term = record.Value },
+            LedgerRecordKind.SealKeyShare => file with { Pieces = file.Pieces.WithShare(record.SealKeyShare) },
+            _ => file with { Tip = record.Place },
+        };
+    }
+
+    /// <summary>A file that has lost records is read again from its start, and never votes under its old label again.</summary>
+    public static HolderFile RolledBack(this HolderFile file) => new(file.Node) { LostLabels = [.. file.LostLabels.Union([file.Label])] };
+
+    public static ImmutableArray<Hash256> WithShare(this ImmutableArray<Hash256> shares, Hash256? share) =>
+        share is { } added ? [.. shares.Union([added]).TakeLast(MaxShares)] : shares;
+}

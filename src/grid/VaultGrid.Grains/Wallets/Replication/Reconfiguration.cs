@@ -1,0 +1,34 @@
+namespace VaultGrid.Grains.Wallets;
+
+/// <summary>Membership changes by Raft's joint consensus: from [old] to [old, new] to [new]. Pure.</summary>
+internal static class Reconfiguration
+{
+    /// <summary>The next configurations on the way to the target, or null at the target. A joint configuration is finished first.</summary>
+    public static ImmutableArray<Roster>? NextStep(ImmutableArray<Roster> current, Roster target) =>
+        current switch
+        {
+            [_, var incoming] => [incoming],
+            [var only] when !only.Seats.SequenceEqual(target.Seats) => [only, target],
+            _ => null,
+        };
+
+    /// <summary>True if the change enters or leaves a joint configuration.</summary>
+    public static bool IsStep(ImmutableArray<Roster> current, ImmutableArray<Roster> next) =>
+        (current, next) switch
+        {
+            ([_], [var outgoing, _]) => AreSame(current, [outgoing]),
+            ([_, var incoming], [_]) => AreSame([incoming], next),
+            _ => false,
+        };
+
+    public static bool AreSame(ImmutableArray<Roster> one, ImmutableArray<Roster> other) =>
+        one.Length == other.Length && one.Zip(other).All(pair => pair.First.Seats.SequenceEqual(pair.Second.Seats));
+
+    /// <summary>The configuration of these nodes. A silent node keeps its newest label; a silent new node becomes a vacancy.</summary>
+    public static Roster Target(IEnumerable<NodeId> nodes, IReadOnlyList<HolderFile> answered, ImmutableArray<Roster> current)
+    {
+        var voters = current.Reverse().SelectMany(configuration => configuration.Seats);
+        var known = answered.Select(file => new RosterSeat(file.Node, file.Label)).Concat(voters);
+        return new([.. nodes.Select(node => known.FirstOrDefault(voter => voter.Node == node) ?? new(node, Label: 0))]);
+    }
+}
