@@ -50,6 +50,6 @@ internal sealed class LedgerHolders(IGrainFactory grains, MemberList members, Ot
 
         return nodes.Count > 0
             ? InOrder(nodes)
-            : new Refusal(RefusalCode.GridUnavailable, "no member of a cluster answers that could hold the account's ledger: start them");
+            : LedgerRefusals.WithoutMajority("no member of a cluster answers that could hold the account's ledger: start them");
     }
 }

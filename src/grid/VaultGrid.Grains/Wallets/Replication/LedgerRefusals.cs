@@ -7,9 +7,12 @@ internal static class LedgerRefusals
     public static readonly Refusal Stale = new(
         RefusalCode.GridUnavailable,
         "the account's ledger has news that the database lacked; repeat the call"
-    );
+    )
+    {
+        Reason = ReasonKind.LedgerOvertaken,
+    };
 
-    public static bool IsStale(this Refusal? refusal) => refusal == Stale;
+    public static bool IsStale(this Refusal? refusal) => refusal is { Reason.Kind: ReasonKind.LedgerOvertaken };
 
     /// <summary>Names a damaged file before any silent node, since that file's node is up and its repair may lose no entry.</summary>
     public static Refusal NoMajority(string account, ImmutableArray<Roster> configurations, FanOut round)
@@ -17,7 +20,7 @@ internal static class LedgerRefusals
         foreach (var node in Quorum.NodesOf(configurations))
         {
             if (round.RefusalOf(node) is { Code: RefusalCode.StoreTampered } damage)
-                return new(RefusalCode.GridUnavailable, $"'{account}' waits for a majority; at node {node}, {damage.Detail}");
+                return WithoutMajority($"'{account}' waits for a majority; at node {node}, {damage.Detail}");
         }
 
         return NoMajority(account, configurations, round.Answered);
@@ -31,31 +34,33 @@ internal static class LedgerRefusals
     }
 
     public static Refusal NoMajority(string account, ImmutableArray<NodeId> holders, IEnumerable<NodeId> counted) =>
-        new(
-            RefusalCode.GridUnavailable,
+        WithoutMajority(
             $"'{account}' waits for a majority of its ledger's holders, and lacks the nodes {string.Join(", ", holders.Except(counted))}: "
                 + "start them, or if their disks are lost for good, run 'vaultgrid wallet repair --accept-lacks'"
         );
 
     public static Refusal Unverified(string account, NodeId node) =>
-        new(
-            RefusalCode.GridUnavailable,
+        WithoutMajority(
             $"'{account}' waits for a majority of its ledger's holders, and node {node} shows notes that nothing proves: start the others, "
                 + "or if their disks are lost for good and you trust that node, run 'vaultgrid wallet repair --accept-lacks'"
         );
 
     public static Refusal CatchingUp(string account, LedgerState state) =>
-        new(
-            RefusalCode.GridUnavailable,
-            $"'{account}' is catching up with its ledger, at note {state.Taken.Number} of {state.Tip.Number}; it goes on by itself"
-        );
+        Behind($"'{account}' is catching up with its ledger, at note {state.Taken.Number} of {state.Tip.Number}; it goes on by itself");
 
     public static Refusal TimedOut(string account) =>
-        new(RefusalCode.GridUnavailable, $"'{account}' waits for a majority of its ledger's holders to answer; repeat the call");
+        WithoutMajority($"'{account}' waits for a majority of its ledger's holders to answer; repeat the call");
 
     public static Refusal NoSurvivor(string account) =>
-        new(RefusalCode.GridUnavailable, $"no node answers that could hold the ledger of '{account}': start one");
+        WithoutMajority($"no node answers that could hold the ledger of '{account}': start one");
 
     public static Refusal AddressesNotRestored(string account, Refusal cause) =>
-        new(RefusalCode.GridUnavailable, $"'{account}' can't take its deposit addresses back yet ({cause.Detail})");
+        Behind($"'{account}' can't take its deposit addresses back yet ({cause.Detail})");
+
+    /// <summary>The database is not known to have applied the whole ledger yet.</summary>
+    public static Refusal Behind(string detail) => new(RefusalCode.GridUnavailable, detail) { Reason = ReasonKind.LedgerCatchingUp };
+
+    /// <summary>Too few of the ledger's holders answer.</summary>
+    public static Refusal WithoutMajority(string detail) =>
+        new(RefusalCode.GridUnavailable, detail) { Reason = ReasonKind.LedgerWithoutMajority };
 }
