@@ -131,12 +131,18 @@ public sealed class HostingGuardTests(RelayFixture fixture) : IClassFixture<Rela
         var time = new ManualTime(DateTimeOffset.UtcNow);
         var readiness = new Readiness(new RelayOptions(), Tls.Authorities, Tls, time);
         var grid = new MemoryGrid("") { Before = (_, _) => throw new IOException("no silo") };
-        using var refresh = ActivatorUtilities.CreateInstance<AuthorityRefresh>(fixture.Relay.Services, grid, readiness, time);
-        await refresh.StartAsync(default);
-        while (time.TimersSet == 0 && !refresh.ExecuteTask!.IsCompleted)
-            await Task.Yield();
+        var refresh = ActivatorUtilities.CreateInstance<AuthorityRefresh>(fixture.Relay.Services, grid, readiness, time);
+        using var runner = new JobRunner(refresh.Jobs, fixture.Relay.Services.GetRequiredService<JobMonitor>(), time);
+        await runner.StartAsync(default);
+        await Wait.UntilAsync("the first run ends", () => time.TimersSet > 0);
         Assert.Contains("for its authorities", readiness.Check()?.Detail, StringComparison.Ordinal);
-        await refresh.StopAsync(default);
+
+        // The exception reaches the jobs' fault policy, and the next run follows after a second.
+        await Assert.ThrowsAsync<IOException>(() => refresh.Jobs.Single().RunAsync(default));
+        grid.Before = (_, _) => Task.FromResult<Refusal?>(new(RefusalCode.GridOverloaded, "busy"));
+        time.Advance(TimeSpan.FromSeconds(1));
+        await Wait.UntilAsync("the next run ends", () => readiness.Check()?.Code == RefusalCode.GridOverloaded);
+        await runner.StopAsync(default);
     }
 
     private static void DoesNotStart(Func<object> start, string saying) =>

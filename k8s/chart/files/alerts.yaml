@@ -92,6 +92,13 @@ groups:
         for: 5m
         labels: { severity: warning }
         annotations: { summary: "Site {{ $labels.site }} is unreachable" }
+      - alert: VaultGridJobStalled
+        expr: vaultgrid_job_success_age_seconds > 2 * vaultgrid_job_interval_seconds
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: "Background job {{ $labels.name }} on {{ $labels.instance }} has not succeeded for {{ $value | humanizeDuration }}"
+          description: "Search that process's log for event 7361."
       - alert: VaultGridRefusingWork
         expr: sum by (code) (rate(vaultgrid_relay_refusals_total{code=~"grid.unavailable|grid.overloaded"}[5m])) > 0
         for: 10m

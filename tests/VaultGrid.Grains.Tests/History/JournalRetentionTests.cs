@@ -1,5 +1,4 @@
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Hosting;
 using VaultGrid.Grains.Tests.Sessions;
 using VaultGrid.Silo.History;
 
@@ -35,7 +34,7 @@ public sealed class JournalRetentionTests
         await site.StopSiloAsync();
         await site.StartSiloAsync();
         Assert.Equal(4, await sessions.JournalsAsync(site));
-        var retention = site.Service<IEnumerable<IHostedService>>().OfType<JournalRetention>().Single();
+        var retention = site.Service<JournalRetention>();
         Assert.Equal(0, await retention.RemoveAsync(DateTimeOffset.UtcNow.AddDays(-1), Cancellation));
         Assert.Equal(3, await retention.RemoveAsync(DateTimeOffset.UtcNow, Cancellation));
 

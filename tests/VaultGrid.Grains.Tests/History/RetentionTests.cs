@@ -12,7 +12,7 @@ public sealed class RetentionTests
     {
         await using var site = await VaultSite.StartWithKeyAsync(2);
         var done = (await site.ExecuteAsync(site.SignRequest())).EnsureDone();
-        using var retention = new HistoryRetention(
+        var retention = new HistoryRetention(
             site.Grains,
             site.Service<IRequestHistory>(),
             TimeSpan.FromDays(1),
@@ -45,7 +45,7 @@ public sealed class RetentionTests
             ? "SELECT count(*) FROM OrleansStorage WHERE GrainTypeString = 'request'"
             : "SELECT count(*) FROM grain_state WHERE name = 'request'";
         Assert.Equal(1L, await site.SqlAsync(states));
-        using var retention = new HistoryRetention(
+        var retention = new HistoryRetention(
             site.Grains,
             site.Service<IRequestHistory>(),
             TimeSpan.FromDays(1),
@@ -64,7 +64,7 @@ public sealed class RetentionTests
         var damaged = (await site.ExecuteAsync(site.SignRequest())).EnsureDone();
         var sound = (await site.ExecuteAsync(site.SignRequest(1))).EnsureDone();
         await site.SqlAsync($"UPDATE request_history SET papers = x'7b' WHERE request_id = '{damaged.RequestId.Value}'");
-        using var retention = new HistoryRetention(
+        var retention = new HistoryRetention(
             site.Grains,
             site.Service<IRequestHistory>(),
             TimeSpan.FromDays(1),

@@ -16,6 +16,5 @@ public static class SiteServices
         services
             .AddSingleton<SiteInstruments>()
             .AddSingleton<SiteWatch>()
-            .AddHostedService(provider => provider.GetRequiredService<SiteWatch>())
             .AddSingleton(provider => new OtherSites(sites(provider), provider.GetRequiredService<IClusterGateways>()));
 }

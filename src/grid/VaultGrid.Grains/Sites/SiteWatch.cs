@@ -1,39 +1,31 @@
 using System.Collections.Concurrent;
 using System.Diagnostics.Metrics;
-using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Options;
 using VaultGrid.Enclave.Contracts;
 
 namespace VaultGrid.Grains.Sites;
 
-/// <summary>Pings the other sites from this silo, so that the grid's status and metrics tell of them without waiting for one.</summary>
-internal sealed partial class SiteWatch(
-    OtherSites sites,
-    IGrainFactory grains,
-    IOptions<GridGrainOptions> options,
-    IMeterFactory meters,
-    TimeProvider time,
-    ILogger<SiteWatch> logger
-) : BackgroundService
+/// <summary>Keeps the result of this silo's last ping of each other site, so that status and metrics never wait for a site.</summary>
+public sealed partial class SiteWatch
 {
-    // A site has an entry once it was asked; the entry is null if it answered.
+    // Why each site's last ping failed: null if the site answered, and no entry before its first ping.
     private readonly ConcurrentDictionary<string, string?> _problems = [];
+    private readonly OtherSites _sites;
+    private readonly IGrainFactory _grains;
+    private readonly GridGrainOptions _options;
+    private readonly TimeProvider _time;
+    private readonly ILogger<SiteWatch> _logger;
 
-    public ImmutableArray<SiteReport> Reports => [.. sites.All.Select(ReportOf)];
-
-    /// <summary>Pings one site now.</summary>
-    public async Task CheckAsync(OtherSite site, CancellationToken cancellationToken)
+    public SiteWatch(
+        OtherSites sites,
+        IGrainFactory grains,
+        IOptions<GridGrainOptions> options,
+        IMeterFactory meters,
+        TimeProvider time,
+        ILogger<SiteWatch> logger
+    )
     {
-        var before = _problems.GetValueOrDefault(site.Name);
-        var problem = _problems[site.Name] = await PingAsync(site, cancellationToken);
-        if (before is null && problem is not null)
-            LogUnreachable(logger, site.Name, problem);
-        else if (before is not null && problem is null)
-            LogReachable(logger, site.Name);
-    }
-
-    protected override Task ExecuteAsync(CancellationToken stoppingToken)
-    {
+        (_sites, _grains, _options, _time, _logger) = (sites, grains, options.Value, time, logger);
         meters
             .Create("VaultGrid.Bridges")
             .CreateObservableGauge(
@@ -41,7 +33,19 @@ internal sealed partial class SiteWatch(
                 () => _problems.Select(site => new Measurement<int>(site.Value is null ? 1 : 0, [new("site", site.Key)])),
                 description: "1 if another site answered this silo's last ping, else 0."
             );
-        return Task.WhenAll(sites.All.Select(site => FollowAsync(site, stoppingToken)));
+    }
+
+    public ImmutableArray<SiteReport> Reports => [.. _sites.All.Select(ReportOf)];
+
+    /// <summary>Pings one site now.</summary>
+    public async Task CheckAsync(OtherSite site, CancellationToken cancellationToken)
+    {
+        var before = _problems.GetValueOrDefault(site.Name);
+        var problem = _problems[site.Name] = await PingAsync(site, cancellationToken);
+        if (before is null && problem is not null)
+            LogUnreachable(_logger, site.Name, problem);
+        else if (before is not null && problem is null)
+            LogReachable(_logger, site.Name);
     }
 
     private SiteReport ReportOf(OtherSite site)
@@ -53,23 +57,15 @@ internal sealed partial class SiteWatch(
         return new SiteReport(site.Name, site.Clusters, state, problem);
     }
 
-    private async Task FollowAsync(OtherSite site, CancellationToken stoppingToken)
-    {
-        // Every call over a channel is dear.
-        using var timer = new PeriodicTimer(site.Address is null ? options.Value.Sites.CheckEvery : options.Value.CheckEvery, time);
-        while (await timer.WaitForNextTickAsync(stoppingToken))
-            await CheckAsync(site, stoppingToken);
-    }
-
     private async Task<string?> PingAsync(OtherSite site, CancellationToken stoppingToken)
     {
-        // A channel is slow without being faulty.
-        var patience = site.Address is null ? Timeout.InfiniteTimeSpan : options.Value.SharedKeys.StepTimeout;
-        using var timeout = new CancellationTokenSource(patience, time);
+        // A site behind an air-gap channel gets no timeout: it is slow even when healthy.
+        var patience = site.Address is null ? Timeout.InfiniteTimeSpan : _options.SharedKeys.StepTimeout;
+        using var timeout = new CancellationTokenSource(patience, _time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, stoppingToken);
         try
         {
-            var enclave = sites.Enclave(grains, new NodeId(site.Clusters[0], 1));
+            var enclave = _sites.Enclave(_grains, new NodeId(site.Clusters[0], 1));
             return (await enclave.AskAsync(new PingCall(), either.Token)).Refusal?.Detail;
         }
         catch (OperationCanceledException) when (!stoppingToken.IsCancellationRequested)

@@ -1,8 +1,8 @@
 namespace VaultGrid.Relay;
 
 /// <summary>
-/// Keeps the authorities fresh, from the grid and from the file that the operator may replace, and the relay's own certificate; and thereby
-/// knows whether the grid answers. It also tells the grid which certificates are in use.
+/// Reloads the CAs and revocation lists from the grid and from disk, and the relay's own certificate from disk. The grid's answer decides
+/// the relay's readiness. Also reports to the grid which certificates are in use.
 /// </summary>
 internal sealed partial class AuthorityRefresh(
     RelayOptions options,
@@ -14,54 +14,56 @@ internal sealed partial class AuthorityRefresh(
     Readiness readiness,
     TimeProvider time,
     ILogger<AuthorityRefresh> logger
-) : BackgroundService
+) : IJobSource
 {
-    private static readonly TimeSpan SoonAgain = TimeSpan.FromSeconds(1);
+    // An unready relay may only lack newer revocation lists, so it retries every second.
+    public IEnumerable<PeriodicJob> Jobs =>
+        [
+            new("authority-refresh", options.AuthorityRefresh, RefreshAsync)
+            {
+                FirstDelay = TimeSpan.Zero,
+                RetryDelay = TimeSpan.FromSeconds(1),
+                NeedsRetry = () => readiness.Check() is not null,
+            },
+        ];
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    private async Task RefreshAsync(CancellationToken cancellationToken)
     {
-        while (!stoppingToken.IsCancellationRequested)
+        ReadFile();
+        renewal.Look();
+        try
         {
-            var refusal = await RefreshAsync(stoppingToken);
+            var refusal = await FetchAsync(cancellationToken);
             if (refusal is null)
                 readiness.GridAnswered(time.GetUtcNow());
             else
                 readiness.GridFailed(refusal);
-
-            // Whoever can't serve yet, for want of newer lists perhaps, has them as soon as the grid does.
-            var wait = readiness.Check() is null || options.AuthorityRefresh < SoonAgain ? options.AuthorityRefresh : SoonAgain;
-            await Task.Delay(wait, time, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+        catch
+        {
+            readiness.GridFailed(new Refusal(RefusalCode.GridUnavailable, "the grid could not be asked for its authorities"));
+            throw;
         }
     }
 
-    private async Task<Refusal?> RefreshAsync(CancellationToken cancellationToken)
+    private async Task<Refusal?> FetchAsync(CancellationToken cancellationToken)
     {
-        ReadFile();
-        renewal.Look();
         if (readiness.Unconnected is { } waiting)
             return waiting;
-        try
-        {
-            var self = new Caller(tls.Identity.Certificate.Identity, Relay: null);
-            if ((await provider.For(self).GetAuthoritiesAsync(cancellationToken)).Is(out var file, out var refusal))
-            {
-                // An air gap has room for few messages.
-                if (!RelayAddons.IsBehindAirGap(provider))
-                    _ = ReportSightingsAsync(provider.For(self), cancellationToken);
-                return intake.Take(file);
-            }
+        var grid = provider.For(new Caller(tls.Identity.Certificate.Identity, Relay: null));
+        var authorities = await grid.GetAuthoritiesAsync(cancellationToken);
 
-            // A new grid has none, and gets its first ones through a relay that is ready.
+        // A new grid has no CAs yet, and needs a ready relay to receive them.
+        if (!authorities.Is(out var file, out var refusal))
             return refusal.Code == RefusalCode.ResourceUnknown ? null : refusal;
-        }
-        catch (Exception failure) when (failure is not OperationCanceledException || !cancellationToken.IsCancellationRequested)
-        {
-            Broken(logger, failure);
-            return new Refusal(RefusalCode.GridUnavailable, "the grid could not be asked for its authorities");
-        }
+
+        // Certificates are not reported across an air gap, which has room for few messages.
+        if (!RelayAddons.IsBehindAirGap(provider))
+            _ = ReportSightingsAsync(grid, cancellationToken);
+        return intake.Take(file);
     }
 
-    // Not waited for, so that it holds up no list. What doesn't arrive is told with the next refresh.
+    // The refresh doesn't await this report, which must not delay revocation lists. The next refresh repeats a failed report.
     private async Task ReportSightingsAsync(IVaultGrid grid, CancellationToken cancellationToken)
     {
         sightings.Note(tls.Identity.Certificate, time.GetUtcNow());
@@ -82,7 +84,7 @@ internal sealed partial class AuthorityRefresh(
         }
     }
 
-    // A file that is gone or damaged keeps nothing out that the grid has.
+    // A missing or damaged file is only logged, so that the grid's revocation lists are still fetched.
     private void ReadFile()
     {
         try

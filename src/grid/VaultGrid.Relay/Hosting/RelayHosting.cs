@@ -71,7 +71,7 @@ public static class RelayHosting
         services.AddSingleton<Readiness>();
         services.AddMetrics();
         services.AddHostedService<RelayLasting>();
-        services.AddHostedService<AuthorityRefresh>();
+        services.AddJobs<AuthorityRefresh>();
         return builder;
     }
 

@@ -1,46 +1,36 @@
 using VaultGrid.Grains;
+using VaultGrid.Relay;
 using VaultGrid.Silo.Health;
 using VaultGrid.Silo.Hosting;
 
 namespace VaultGrid.Silo.Attachment;
 
-/// <summary>Tells the grid which enclaves this silo has, and every hour that it is still there.</summary>
+/// <summary>Registers this silo's enclaves with the grid at startup, and renews the registration every hour.</summary>
 internal sealed partial class AttachmentAnnouncer(
     IGrainFactory grains,
     SiloOptions options,
     SiloReadiness readiness,
-    TimeProvider time,
     ILogger<AttachmentAnnouncer> logger
-) : BackgroundService
+) : IJobSource
 {
-    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan Again = TimeSpan.FromHours(1);
+    public IEnumerable<PeriodicJob> Jobs =>
+        [
+            new("enclave-announcement", TimeSpan.FromHours(1), AnnounceAsync)
+            {
+                FirstDelay = TimeSpan.Zero,
+                RetryDelay = TimeSpan.FromSeconds(1),
+            },
+        ];
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    private async Task AnnounceAsync(CancellationToken cancellationToken)
     {
-        var command = new AttachSilo(
-            options.Name,
-            [
-                .. options
-                    .Enclaves.Select(enclave => NodeId.Parse(enclave.Node))
-                    .OrderBy(node => node.Cluster.Number)
-                    .ThenBy(node => node.Index),
-            ]
-        );
-        while (!stoppingToken.IsCancellationRequested)
-        {
-            try
-            {
-                await grains.GetGrain<IGridGrain>(IGridGrain.Key).AttachAsync(command, stoppingToken);
-                readiness.Attached();
-                LogAttached(logger, command.Nodes.Length);
-                await Task.Delay(Again, time, stoppingToken);
-            }
-            catch (Exception exception) when (exception.MayPass())
-            {
-                LogFailed(logger, exception);
-                await Task.Delay(Pause, time, stoppingToken);
-            }
-        }
+        var nodes = options.Enclaves.Select(enclave => NodeId.Parse(enclave.Node));
+        var command = new AttachSilo(options.Name, [.. nodes.OrderBy(node => node.Cluster.Number).ThenBy(node => node.Index)]);
+        await grains.GetGrain<IGridGrain>(IGridGrain.Key).AttachAsync(command, cancellationToken);
+        readiness.Attached();
+        LogAttached(logger, command.Nodes.Length);
     }
+
+    [LoggerMessage(EventId = 5001, Level = LogLevel.Information, Message = "The grid knows the {Count} enclaves of this silo")]
+    private static partial void LogAttached(ILogger logger, int count);
 }

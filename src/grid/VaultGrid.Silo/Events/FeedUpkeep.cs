@@ -1,45 +1,18 @@
+using VaultGrid.Relay;
 using VaultGrid.Silo.Webhooks;
 
 namespace VaultGrid.Silo.Events;
 
-/// <summary>Keeps the outbox short while nobody reads, and removes old events and the records of their deliveries.</summary>
-internal sealed partial class FeedUpkeep(
-    EventStore store,
-    DeliveryQueue deliveries,
-    TimeSpan keep,
-    TimeProvider time,
-    ILogger<FeedUpkeep> logger
-) : BackgroundService
+/// <summary>Moves events from the outbox to the feed while no reader does, and deletes old events and webhook deliveries.</summary>
+internal sealed class FeedUpkeep(EventStore store, DeliveryQueue deliveries, TimeSpan keep, TimeProvider time) : IJobSource
 {
     private static readonly TimeSpan NumberEvery = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan RemoveEvery = TimeSpan.FromMinutes(10);
 
-    protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
-        Task.WhenAll(
-            RepeatAsync(NumberEvery, () => store.Head.KeepUpAsync(stoppingToken), stoppingToken),
-            RepeatAsync(RemoveEvery, () => store.RemoveAsync(time.GetUtcNow() - keep, stoppingToken), stoppingToken),
-            RepeatAsync(RemoveEvery, () => deliveries.RemoveAsync(time.GetUtcNow() - keep, stoppingToken), stoppingToken)
-        );
-
-    private async Task RepeatAsync(TimeSpan pause, Func<Task> step, CancellationToken stoppingToken)
-    {
-        for (var isFailing = false; ; )
-        {
-            await Task.Delay(pause, time, stoppingToken);
-            try
-            {
-                await step();
-                isFailing = false;
-            }
-            catch (Exception fault) when (!stoppingToken.IsCancellationRequested)
-            {
-                if (!isFailing)
-                    LogFailed(logger, fault);
-                isFailing = true;
-            }
-        }
-    }
-
-    [LoggerMessage(EventId = 7301, Level = LogLevel.Warning, Message = "Events could not be numbered or removed; it is tried again")]
-    private static partial void LogFailed(ILogger logger, Exception exception);
+    public IEnumerable<PeriodicJob> Jobs =>
+        [
+            new("event-numbering", NumberEvery, store.Head.KeepUpAsync),
+            new("event-retention", RemoveEvery, stopping => store.RemoveAsync(time.GetUtcNow() - keep, stopping)),
+            new("delivery-retention", RemoveEvery, stopping => deliveries.RemoveAsync(time.GetUtcNow() - keep, stopping)),
+        ];
 }

@@ -1,45 +1,27 @@
 using Microsoft.Extensions.Options;
 using VaultGrid.Grains;
 using VaultGrid.Model.Certificates;
+using VaultGrid.Relay;
 
 namespace VaultGrid.Silo.Expiries;
 
-/// <summary>Tells the grid which certificates this silo has seen, and has it look every minute at what expires.</summary>
-internal sealed partial class ExpiryWatch(
+/// <summary>Reports the certificates that this silo has seen in use, and updates the expiry metrics and events every minute.</summary>
+internal sealed class ExpiryWatch(
     IGrainFactory grains,
     CertificateSightings sightings,
     ExpiryInstruments instruments,
     IOptions<GridGrainOptions> options,
-    TimeProvider time,
-    ILogger<ExpiryWatch> logger
-) : BackgroundService
+    TimeProvider time
+) : IJobSource
 {
-    private static readonly TimeSpan LookEvery = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan ListEvery = TimeSpan.FromMinutes(1);
 
-    // By the wall clock, as are the stages: after a clock's step or a machine's sleep the next look is due at once.
-    private DateTimeOffset _looked = DateTimeOffset.MinValue;
+    // Wall-clock time, like the expiry dates: after a clock step or a suspend, the next listing is due at once.
+    private DateTimeOffset _listedAt = DateTimeOffset.MinValue;
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
-    {
-        for (var isFailing = false; ; )
-        {
-            await Task.Delay(options.Value.CheckEvery, time, stoppingToken);
-            try
-            {
-                await LookAsync(stoppingToken);
-                isFailing = false;
-            }
-            catch (Exception fault) when (!stoppingToken.IsCancellationRequested)
-            {
-                // Others report a silo or a database that is away.
-                if (!isFailing && !fault.MayPass())
-                    LogFailed(logger, fault);
-                isFailing = true;
-            }
-        }
-    }
+    public IEnumerable<PeriodicJob> Jobs => [new("expiry-check", options.Value.CheckEvery, CheckAsync)];
 
-    private async Task LookAsync(CancellationToken cancellationToken)
+    private async Task CheckAsync(CancellationToken cancellationToken)
     {
         var expiries = grains.GetGrain<IExpiryGrain>(IGridGrain.Key);
         if (sightings.Unreported(time.GetUtcNow()) is { Count: > 0 } seen)
@@ -49,16 +31,13 @@ internal sealed partial class ExpiryWatch(
         }
 
         var now = time.GetUtcNow();
-        if ((now - _looked).Duration() < LookEvery)
+        if ((now - _listedAt).Duration() < ListEvery)
             return;
 
-        // A new grid has nothing until its CAs are published.
+        // A new grid has no expiry dates until its CAs are published.
         if ((await expiries.ListAsync(cancellationToken)).Value is not { Items.IsEmpty: false } report)
             return;
         instruments.OnReport(report);
-        _looked = now;
+        _listedAt = now;
     }
-
-    [LoggerMessage(EventId = 7351, Level = LogLevel.Warning, Message = "What expires could not be looked up; it is tried again")]
-    private static partial void LogFailed(ILogger logger, Exception exception);
 }

@@ -12,12 +12,11 @@ internal static class SiteComposition
 {
     public static void Add(IServiceCollection services, bool hasRemotes)
     {
-        services.AddVaultGridSites(hasRemotes ? SitesOf : _ => []);
+        services.AddVaultGridSites(hasRemotes ? SitesOf : _ => []).AddJobs<SitePings>();
         if (!hasRemotes)
             return;
         services.AddSingleton<IClusterGateways>(Gateways);
-        services.AddSingleton<SiteRevocations>();
-        services.AddHostedService(provider => provider.GetRequiredService<SiteRevocations>());
+        services.AddJobs<SiteRevocations>();
     }
 
     private static RemoteGateways Gateways(IServiceProvider provider)

@@ -8,8 +8,8 @@ namespace VaultGrid.Silo.Gateways;
 
 /// <summary>
 /// Fetches from each other site the newer revocation lists of its Cluster CAs, without which this site's enclaves would refuse its holders.
-/// It takes no CA of a cluster that this site's operators haven't published. Of the common CAs that this site knows it takes the lists of
-/// those that certify no CAs: a list of the Root or the Device CA could end a CA whose successor this site doesn't have yet.
+/// A cluster's CA is accepted only if this site's operators have published one for that cluster. Lists of common CAs are accepted only
+/// from CAs that certify no others: a list of the Root or the Device CA could revoke a CA whose successor this site doesn't have yet.
 /// </summary>
 internal sealed partial class SiteRevocations(
     OtherSites sites,
@@ -18,12 +18,14 @@ internal sealed partial class SiteRevocations(
     IOptions<GridGrainOptions> options,
     TimeProvider time,
     ILogger<SiteRevocations> logger
-) : BackgroundService
+) : IJobSource
 {
-    // Over a thousand revoked devices. Every list travels with each bundle, so a longer one is left to this site's operators.
+    // Room for over a thousand revoked devices. Every CA bundle carries every list, so operators must publish a longer one by hand.
     private const int LongestList = 64 << 10;
 
-    /// <summary>Fetches and publishes one site's.</summary>
+    public IEnumerable<PeriodicJob> Jobs => sites.All.Select(JobOf);
+
+    /// <summary>Fetches one site's newer revocation lists, and publishes them in this grid.</summary>
     public async Task<Refusal?> FetchAsync(OtherSite site, CancellationToken cancellationToken)
     {
         var authorities = grains.GetGrain<IAuthoritiesGrain>(IGridGrain.Key);
@@ -35,15 +37,13 @@ internal sealed partial class SiteRevocations(
             return refusal;
 
         var news = NewsIn(offered, site, known, time.GetUtcNow());
-        return news.Lists.IsEmpty
-            ? null
-            : (await authorities.PublishAsync(new AuthoritiesBundle(news.ToBytes()), cancellationToken)).Refusal?.ToRefusal();
+        if (news.Lists.IsEmpty)
+            return null;
+        var published = await authorities.PublishAsync(new AuthoritiesBundle(news.ToBytes()), cancellationToken);
+        return published.Refusal?.ToRefusal();
     }
 
-    protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
-        Task.WhenAll(sites.All.Select(site => FollowAsync(site, stoppingToken)));
-
-    /// <summary>What is taken of a site's bundle. A list that is dated ahead waits: it would move this site's time.</summary>
+    /// <summary>The acceptable part of a site's CAs and lists. A future-dated list must wait: it would advance this site's time.</summary>
     internal static AuthorityBundle NewsIn(AuthorityBundle offered, OtherSite site, TrustedAuthorities known, DateTimeOffset now)
     {
         var issuers = offered
@@ -65,23 +65,17 @@ internal sealed partial class SiteRevocations(
             authority.Role is CertificateRole.AdminCa or CertificateRole.OperatorCa or CertificateRole.RelayCa;
     }
 
-    private async Task FollowAsync(OtherSite site, CancellationToken stoppingToken)
+    private PeriodicJob JobOf(OtherSite site)
     {
-        using var timer = new PeriodicTimer(options.Value.Sites.CheckEvery, time);
         RefusalCode? logged = null;
-        while (await timer.WaitForNextTickAsync(stoppingToken))
+        return new($"site-revocations/{site.Name}", options.Value.Sites.CheckEvery, RunAsync);
+
+        async Task RunAsync(CancellationToken cancellationToken)
         {
-            try
-            {
-                var code = (await FetchAsync(site, stoppingToken))?.Code;
-                if (code is { } failed && code != logged)
-                    LogUnfetched(logger, site.Name, failed.Name());
-                logged = code;
-            }
-            catch (Exception exception) when (exception.MayPass())
-            {
-                LogUnfetched(logger, site.Name, exception.Message);
-            }
+            var refusal = await FetchAsync(site, cancellationToken);
+            if (refusal is not null && refusal.Code != logged)
+                LogUnfetched(logger, site.Name, refusal.Code.Name());
+            logged = refusal?.Code;
         }
     }
 

@@ -1,45 +1,31 @@
 using VaultGrid.Grains;
 using VaultGrid.Grains.Approvals;
+using VaultGrid.Relay;
 
 namespace VaultGrid.Silo.History;
 
-/// <summary>
-/// Removes requests that expired longer ago than their owner wants to see them. What was signed stays in the audit log, with its approvers.
-/// </summary>
+/// <summary>Deletes expired requests after the retention period. The audit log keeps their signatures and approvers.</summary>
 internal sealed partial class HistoryRetention(
     IGrainFactory grains,
     IRequestHistory history,
     TimeSpan keep,
     TimeProvider time,
     ILogger<HistoryRetention> logger
-) : BackgroundService
+) : IJobSource
 {
     private const int Page = 500;
     private const int AtOnce = 4;
-    private static readonly TimeSpan Pause = TimeSpan.FromHours(1);
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    public IEnumerable<PeriodicJob> Jobs => [new("request-retention", TimeSpan.FromHours(1), RunAsync) { FirstDelay = TimeSpan.Zero }];
+
+    private async Task RunAsync(CancellationToken cancellationToken)
     {
-        while (!stoppingToken.IsCancellationRequested)
-        {
-            try
-            {
-                var removed = await RemoveAsync(time.GetUtcNow() - keep, stoppingToken);
-                if (removed > 0)
-                    LogRemoved(logger, removed, keep);
-            }
-            catch (Exception exception) when (exception.MayPass())
-            {
-                LogFailed(logger, exception);
-            }
-
-            await Task.Delay(Pause, time, stoppingToken);
-        }
+        var removed = await RemoveAsync(time.GetUtcNow() - keep, cancellationToken);
+        if (removed > 0)
+            LogRemoved(logger, removed, keep);
     }
 
-    /// <summary>
-    /// Removes everything that expired before a moment. What can't go now is left for the next time, and holds up nothing else.
-    /// </summary>
+    /// <summary>Deletes the requests that expired before a time. A request that can't be deleted is left for the next run.</summary>
     internal async Task<int> RemoveAsync(DateTimeOffset before, CancellationToken cancellationToken)
     {
         var (tried, left, last) = (0, new HashSet<RequestId>(), new HashSet<RequestId>());
@@ -83,9 +69,6 @@ internal sealed partial class HistoryRetention(
         Message = "{Count} requests that had expired more than {Keep} ago were removed from the history"
     )]
     private static partial void LogRemoved(ILogger logger, int count, TimeSpan keep);
-
-    [LoggerMessage(EventId = 5102, Level = LogLevel.Warning, Message = "Old requests could not be removed; it is tried again")]
-    private static partial void LogFailed(ILogger logger, Exception exception);
 
     [LoggerMessage(
         EventId = 5103,

@@ -1,10 +1,11 @@
 using VaultGrid.Grains;
+using VaultGrid.Relay;
 
 namespace VaultGrid.Silo.History;
 
 /// <summary>
-/// Removes the journals that gave no request its signature, once they are old: those of failed and cancelled sessions, and of audits. It
-/// goes by the database alone, so it also finds what a silo left behind when it died. The other journals go with their requests.
+/// Deletes the old journals of signing sessions that belong to no request: failed and cancelled sessions, and key audits. They are found
+/// in the database, so those of a crashed silo are included. All other journals are deleted with their requests.
 /// </summary>
 internal sealed partial class JournalRetention(
     IGrainFactory grains,
@@ -12,31 +13,20 @@ internal sealed partial class JournalRetention(
     TimeSpan keep,
     TimeProvider time,
     ILogger<JournalRetention> logger
-) : BackgroundService
+) : IJobSource
 {
-    // A silo that has just started has more urgent work.
-    private static readonly TimeSpan FirstPause = TimeSpan.FromMinutes(10);
-    private static readonly TimeSpan Pause = TimeSpan.FromDays(1);
+    // The first run is delayed, because a silo that has just started has more urgent work.
+    public IEnumerable<PeriodicJob> Jobs =>
+        [new("journal-retention", TimeSpan.FromDays(1), RunAsync) { FirstDelay = TimeSpan.FromMinutes(10) }];
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    private async Task RunAsync(CancellationToken cancellationToken)
     {
-        for (var pause = FirstPause; ; pause = Pause)
-        {
-            await Task.Delay(pause, time, stoppingToken);
-            try
-            {
-                if (await RemoveAsync(time.GetUtcNow() - keep, stoppingToken) is > 0 and var removed)
-                    LogRemoved(logger, removed, keep);
-            }
-            catch (Exception fault) when (!stoppingToken.IsCancellationRequested)
-            {
-                // A damaged row too: no silo is to end for a journal.
-                LogFailed(logger, fault.Message);
-            }
-        }
+        var removed = await RemoveAsync(time.GetUtcNow() - keep, cancellationToken);
+        if (removed > 0)
+            LogRemoved(logger, removed, keep);
     }
 
-    /// <summary>Removes those of sessions that began before a moment. One that can't go now holds up no other.</summary>
+    /// <summary>Deletes such journals of sessions that began before a time. A journal that can't be deleted is skipped.</summary>
     internal async Task<int> RemoveAsync(DateTimeOffset before, CancellationToken cancellationToken)
     {
         var (removed, failure) = (0, default(string));

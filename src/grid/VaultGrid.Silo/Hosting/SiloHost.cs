@@ -155,18 +155,18 @@ internal static class SiloHost
         services.AddSingleton<SiloReadiness>();
         services.AddSingleton<ISiloRoster, SiloRoster>();
 
-        // Hosted services start in this order and stop in the other: storage and Orleans, then the announcement of what is attached.
+        // Hosted services start in this order and stop in the other: storage and Orleans, then the jobs, which need both.
         builder.AddGridEngine(EngineOptions(options), isTraced ? Trace : null);
-        services.AddHostedService<AttachmentAnnouncer>();
-        services.AddSingleton<ExpiryInstruments>().AddHostedService<ExpiryWatch>();
+        services.AddJobs<AttachmentAnnouncer>();
+        services.AddSingleton<ExpiryInstruments>().AddJobs<ExpiryWatch>();
         services.AddSingleton<ScreeningInstruments>();
-        services.AddSingleton<SafetyInstruments>().AddSingleton<LimitInstruments>().AddHostedService<SafetyWatch>();
+        services.AddSingleton<SafetyInstruments>().AddSingleton<LimitInstruments>().AddJobs<SafetyWatch>();
         WalletComposition.Add(services, builder.Configuration);
-        services.AddHostedService(provider => ActivatorUtilities.CreateInstance<JournalRetention>(provider, options.Storage.KeepJournals));
+        services.AddJobs<JournalRetention>(options.Storage.KeepJournals);
         WebhookComposition.Add(services, builder.Configuration, options, config);
-        services.AddHostedService(provider => ActivatorUtilities.CreateInstance<FeedUpkeep>(provider, options.Storage.KeepEvents));
+        services.AddJobs<FeedUpkeep>(options.Storage.KeepEvents);
         if (options.Storage.KeepRequests is { } keep)
-            services.AddHostedService(provider => ActivatorUtilities.CreateInstance<HistoryRetention>(provider, keep));
+            services.AddJobs<HistoryRetention>(keep);
     }
 
     private static void Trace(ISiloBuilder silo) =>

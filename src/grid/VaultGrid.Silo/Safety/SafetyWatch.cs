@@ -1,46 +1,31 @@
 using Microsoft.Extensions.Options;
 using VaultGrid.Grains;
+using VaultGrid.Relay;
 
 namespace VaultGrid.Silo.Safety;
 
-/// <summary>Has the grid look regularly at its keys' safety, cases and totals, for feed and metrics. A scrape asks nobody.</summary>
-internal sealed partial class SafetyWatch(
+/// <summary>Updates the metrics and events on keys' safety, screening cases and limits, so that a scrape needs no grain call.</summary>
+internal sealed class SafetyWatch(
     IGrainFactory grains,
     SafetyInstruments instruments,
     LimitInstruments limits,
     ScreeningInstruments screenings,
-    IOptions<GridGrainOptions> options,
-    TimeProvider time,
-    ILogger<SafetyWatch> logger
-) : BackgroundService
+    IOptions<GridGrainOptions> options
+) : IJobSource
 {
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    public IEnumerable<PeriodicJob> Jobs => [new("key-safety", options.Value.SafetyEvery, CheckAsync)];
+
+    private async Task CheckAsync(CancellationToken cancellationToken)
     {
-        for (var isFailing = false; ; )
+        var safety = await grains.GetGrain<IKeySafetyGrain>(IGridGrain.Key).ListAsync(fresh: false, cancellationToken);
+        if (safety.Value is { } report)
         {
-            await Task.Delay(options.Value.SafetyEvery, time, stoppingToken);
-            try
-            {
-                if ((await grains.GetGrain<IKeySafetyGrain>(IGridGrain.Key).ListAsync(fresh: false, stoppingToken)).Value is { } report)
-                {
-                    instruments.OnReport(report);
-                    await screenings.LookAsync(report.Keys.ToLookup(key => key.Key, key => key.Name), stoppingToken);
-                }
-
-                if ((await grains.GetGrain<IKeyLimitsGrain>(IGridGrain.Key).ListAsync(key: null, stoppingToken)).Value is { } totals)
-                    limits.OnReport(totals);
-                isFailing = false;
-            }
-            catch (Exception fault) when (!stoppingToken.IsCancellationRequested)
-            {
-                // Others report a silo or a database that is away.
-                if (!isFailing && !fault.MayPass())
-                    LogFailed(logger, fault);
-                isFailing = true;
-            }
+            instruments.OnReport(report);
+            await screenings.LookAsync(report.Keys.ToLookup(key => key.Key, key => key.Name), cancellationToken);
         }
-    }
 
-    [LoggerMessage(EventId = 7352, Level = LogLevel.Warning, Message = "The safety of the keys could not be looked up; it is tried again")]
-    private static partial void LogFailed(ILogger logger, Exception exception);
+        var usage = await grains.GetGrain<IKeyLimitsGrain>(IGridGrain.Key).ListAsync(key: null, cancellationToken);
+        if (usage.Value is { } totals)
+            limits.OnReport(totals);
+    }
 }

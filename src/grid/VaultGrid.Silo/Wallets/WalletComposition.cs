@@ -1,5 +1,6 @@
 using VaultGrid.Chain;
 using VaultGrid.Grains.Wallets;
+using VaultGrid.Relay;
 using VaultGrid.Silo.Hosting;
 
 namespace VaultGrid.Silo.Wallets;
@@ -20,9 +21,9 @@ internal static class WalletComposition
             provider.GetRequiredService<TimeProvider>(),
             provider.GetKeyedService<HttpMessageHandler>(Section)
         ));
-        services.AddHostedService<ReconciliationSchedule>();
+        services.AddSingleton<ReconciliationInstruments>().AddJobs<ReconciliationSchedule>();
         if (chains.Count > 0)
-            services.AddHostedService<AccountWaker>().AddHostedService<WatcherWaker>();
+            services.AddJobs<AccountWaker>().AddJobs<WatcherWaker>();
     }
 
     internal static Dictionary<string, ChainSettings> ChainsOf(IConfiguration configuration)

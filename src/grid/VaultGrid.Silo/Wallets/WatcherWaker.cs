@@ -1,52 +1,32 @@
 using VaultGrid.Grains;
 using VaultGrid.Grains.Wallets;
+using VaultGrid.Relay;
 
 namespace VaultGrid.Silo.Wallets;
 
-/// <summary>
-/// Wakes the chains' watchers, after a start and after the death of the silo where one lived, and passes on what they say.
-/// </summary>
-internal sealed partial class WatcherWaker(
-    IGrainFactory grains,
-    IDepositStore store,
-    ScreenedWatches screened,
-    WatcherMetrics metrics,
-    TimeProvider time,
-    ILogger<WatcherWaker> logger
-) : BackgroundService
+/// <summary>Activates each chain's deposit watcher after a restart or the crash of its silo, and updates the watcher's metrics.</summary>
+internal sealed class WatcherWaker(IGrainFactory grains, IDepositStore store, ScreenedWatches screened, WatcherMetrics metrics) : IJobSource
 {
-    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(10);
+    private bool _areScreenedAccountsWatched;
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    public IEnumerable<PeriodicJob> Jobs => [new("watcher-wakeup", TimeSpan.FromSeconds(10), WakeAllAsync) { FirstDelay = TimeSpan.Zero }];
+
+    private async Task WakeAllAsync(CancellationToken cancellationToken)
     {
-        var areStarted = false;
-        while (!stoppingToken.IsCancellationRequested)
-        {
-            try
-            {
-                var watches = await store.ListWatchesAsync(stoppingToken);
-                await Task.WhenAll(watches.Select(watch => WakeAsync(watch, stoppingToken)));
+        var watches = await store.ListWatchesAsync(cancellationToken);
+        await Task.WhenAll(watches.Select(watch => WakeAsync(watch, cancellationToken)));
 
-                // 0.4.0 opened screened accounts without a watcher.
-                areStarted = areStarted || await screened.StartAllAsync(key: null, stoppingToken);
-            }
-            catch (Exception exception) when (!stoppingToken.IsCancellationRequested)
-            {
-                LogFailed(logger, exception);
-            }
-
-            await Task.Delay(Pause, time, stoppingToken);
-        }
+        // 0.4.0 opened screened accounts without a watcher.
+        if (!_areScreenedAccountsWatched)
+            _areScreenedAccountsWatched = await screened.StartAllAsync(key: null, cancellationToken);
     }
 
     // A watcher that doesn't answer counts as lagging since it was first missed.
     private async Task WakeAsync(ChainWatchState watch, CancellationToken cancellationToken)
     {
         metrics.Expect(watch);
-        if ((await grains.GetGrain<IChainWatcherGrain>(watch.Chain).WakeAsync(cancellationToken)).Value is { } report)
+        var answer = await grains.GetGrain<IChainWatcherGrain>(watch.Chain).WakeAsync(cancellationToken);
+        if (answer.Value is { } report)
             metrics.Set(report);
     }
-
-    [LoggerMessage(EventId = 7154, Level = LogLevel.Warning, Message = "A chain's watcher could not be woken; it is tried again")]
-    private static partial void LogFailed(ILogger logger, Exception exception);
 }

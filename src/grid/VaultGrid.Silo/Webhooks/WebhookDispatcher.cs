@@ -1,4 +1,5 @@
 using System.Diagnostics.Metrics;
+using VaultGrid.Relay;
 using VaultGrid.Silo.Hosting;
 
 namespace VaultGrid.Silo.Webhooks;
@@ -7,7 +8,8 @@ namespace VaultGrid.Silo.Webhooks;
 /// Finds the webhooks that have something to do, on every silo. All progress is in the database, so no webhook depends on one silo, and
 /// none waits for another webhook.
 /// </summary>
-internal sealed partial class WebhookDispatcher(
+/// <remarks>Not a <see cref="PeriodicJob"/>, because workers wake its loop early, and are drained at shutdown.</remarks>
+internal sealed class WebhookDispatcher(
     WebhookStore store,
     WebhookDesk desk,
     DeliveryQueue queue,
@@ -15,9 +17,12 @@ internal sealed partial class WebhookDispatcher(
     SiloOptions silo,
     TimeProvider time,
     IMeterFactory meters,
+    JobMonitor monitor,
     ILogger<WebhookDispatcher> logger
 ) : BackgroundService
 {
+    public const string JobName = "webhook-dispatch";
+
     private static readonly TimeSpan BusyPause = TimeSpan.FromMilliseconds(200);
     private static readonly TimeSpan IdlePause = TimeSpan.FromSeconds(2);
 
@@ -30,7 +35,6 @@ internal sealed partial class WebhookDispatcher(
     // Set by a worker that has left work, so that this doesn't wait for the next round.
     private volatile TaskCompletionSource _news = new();
     private volatile int _disabled;
-    private bool _isFailing;
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
@@ -41,10 +45,11 @@ internal sealed partial class WebhookDispatcher(
                 () => _disabled,
                 description: "Webhooks that get no events until they are enabled."
             );
+        var health = monitor.Track(JobName, IdlePause);
         for (var isEarly = false; !stoppingToken.IsCancellationRequested; )
         {
             _news = new(TaskCreationOptions.RunContinuationsAsynchronously);
-            var isBusy = await RoundAsync(stoppingToken);
+            var isBusy = await health.RunAsync(RoundAsync, onFailure: false, stoppingToken);
 
             // While events keep coming, they are collected by the page and not one by one.
             var pause = Task.Delay(isBusy ? BusyPause : IdlePause, time, stoppingToken);
@@ -58,35 +63,24 @@ internal sealed partial class WebhookDispatcher(
         }
     }
 
-    // False where no webhook is enabled, or the database can't be read.
+    // Returns whether any webhook is enabled.
     private async Task<bool> RoundAsync(CancellationToken stoppingToken)
     {
-        try
+        var all = await store.ListWorkAsync(time.GetUtcNow(), stoppingToken);
+        var signable = await _secrets.TendAsync(all.Select(work => work.Webhook));
+        var enabled = all.FindAll(work => work.Webhook.Disabled is null);
+        _disabled = all.Count - enabled.Count;
+        var served = enabled.FindAll(work => signable.Contains(work.Webhook.Id));
+        foreach (var (id, worker) in _workers.Where(known => !served.Exists(work => work.Webhook.Id == known.Key)).ToList())
         {
-            var all = await store.ListWorkAsync(time.GetUtcNow(), stoppingToken);
-            var signable = await _secrets.TendAsync(all.Select(work => work.Webhook));
-            var enabled = all.FindAll(work => work.Webhook.Disabled is null);
-            _disabled = all.Count - enabled.Count;
-            var served = enabled.FindAll(work => signable.Contains(work.Webhook.Id));
-            foreach (var (id, worker) in _workers.Where(known => !served.Exists(work => work.Webhook.Id == known.Key)).ToList())
-            {
-                worker.Recall();
-                if (worker.IsIdle && _workers.Remove(id))
-                    worker.Dispose();
-            }
+            worker.Recall();
+            if (worker.IsIdle && _workers.Remove(id))
+                worker.Dispose();
+        }
 
-            foreach (var work in served)
-                Start(work, stoppingToken);
-            _isFailing = false;
-            return enabled.Count > 0;
-        }
-        catch (Exception fault)
-        {
-            if (!_isFailing && !stoppingToken.IsCancellationRequested)
-                LogUnlisted(logger, fault);
-            _isFailing = true;
-            return false;
-        }
+        foreach (var work in served)
+            Start(work, stoppingToken);
+        return enabled.Count > 0;
     }
 
     private void Start(WebhookWork work, CancellationToken stoppingToken)
@@ -95,7 +89,4 @@ internal sealed partial class WebhookDispatcher(
             _workers[work.Webhook.Id] = worker = new WebhookWorker(store, desk, _endings, seal, time, logger);
         worker.Start(work, () => _news.TrySetResult(), stoppingToken);
     }
-
-    [LoggerMessage(EventId = 7312, Level = LogLevel.Warning, Message = "Webhooks could not be read; it is tried again")]
-    private static partial void LogUnlisted(ILogger logger, Exception exception);
 }
