@@ -15,7 +15,7 @@ internal sealed partial class ClusterGrain(
     private HashSet<Hash256> _unexplained = [];
     private ClusterId _cluster;
     private ImmutableArray<NodeReport> _nodes;
-    private Task<ImmutableArray<NodeReport>>? _first;
+    private readonly SharedCall<ImmutableArray<NodeReport>> _firstCheck = new();
 
     public override Task OnActivateAsync(CancellationToken cancellationToken)
     {
@@ -37,7 +37,9 @@ internal sealed partial class ClusterGrain(
         if (_nodes.IsDefault)
         {
             // Callers who come before the first check share it; none of their cancellations may end it for the others.
-            var asked = await UnderWay.Share(ref _first, () => AskAllAsync(CancellationToken.None)).WaitAsync(cancellationToken);
+            var asked = await _firstCheck
+                .RunAsync(() => AskAllAsync(CancellationToken.None), Freshness.InFlight)
+                .WaitAsync(cancellationToken);
             if (_nodes.IsDefault)
                 _nodes = asked;
         }

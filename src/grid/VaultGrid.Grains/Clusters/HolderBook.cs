@@ -14,8 +14,7 @@ internal sealed class HolderBook(NodeRoute routing, IEnclaveAttachments attachme
 
     private static readonly TimeSpan KnownFor = TimeSpan.FromSeconds(1);
 
-    private readonly ConcurrentDictionary<(ClusterId Cluster, Hash256 Key), (ImmutableArray<NodeId> Nodes, DateTimeOffset At)> _known =
-        new();
+    private readonly RecentlyUsed<(ClusterId Cluster, Hash256 Key), (ImmutableArray<NodeId> Nodes, DateTimeOffset At)> _known = new(Limit);
     private readonly ConcurrentDictionary<ClusterId, (Task<SigningRoutes> Routes, DateTimeOffset At, int Changes)> _routes = new();
     private int _changes;
 
@@ -57,17 +56,12 @@ internal sealed class HolderBook(NodeRoute routing, IEnclaveAttachments attachme
         CancellationToken cancellationToken
     )
     {
-        if (!fresh && _known.TryGetValue((cluster, key), out var known) && time.GetUtcNow().IsWithin(KnownFor, known.At))
+        if (!fresh && _known.TryFind((cluster, key), out var known) && time.GetUtcNow().IsWithin(KnownFor, known.At))
             return known.Nodes;
         var before = Volatile.Read(ref _changes);
         var holders = await gateway.GetHoldersAsync(key, fresh, cancellationToken);
         if (holders.Is(out var nodes, out _) && Volatile.Read(ref _changes) == before)
-        {
-            if (_known.Count >= Limit)
-                _known.Clear();
-            _known[(cluster, key)] = (nodes, time.GetUtcNow());
-        }
-
+            _known.Set((cluster, key), (nodes, time.GetUtcNow()));
         return holders;
     }
 

@@ -1,5 +1,3 @@
-using System.Collections.Concurrent;
-
 namespace VaultGrid.Grains.Clusters;
 
 /// <summary>
@@ -8,24 +6,21 @@ namespace VaultGrid.Grains.Clusters;
 /// </summary>
 internal sealed class RecentSigners
 {
-    private const int Limit = 16_384;
+    private const int Limit = 32_768;
 
-    private readonly ConcurrentDictionary<(Hash256 Key, Hash256 Subject), NodeId> _signers = new();
+    private readonly RecentlyUsed<(Hash256 Key, Hash256 Subject), NodeId> _signers = new(Limit);
 
     /// <summary>A route that begins with the node that signed these bytes before, where it is on the route.</summary>
     public ImmutableArray<NodeId> Prefer(SignRequest request, ImmutableArray<NodeId> route) =>
-        NameOf(request) is { } name && _signers.TryGetValue(name, out var node) && route.Contains(node)
+        NameOf(request) is { } name && _signers.TryFind(name, out var node) && route.Contains(node)
             ? route.Remove(node).Insert(0, node)
             : route;
 
     /// <summary>Notes the node that has signed.</summary>
     public void Remember(SignRequest request, NodeId node)
     {
-        if (NameOf(request) is not { } name)
-            return;
-        if (_signers.Count >= Limit)
-            _signers.Clear();
-        _signers[name] = node;
+        if (NameOf(request) is { } name)
+            _signers.Set(name, node);
     }
 
     // A transaction has one name, whether it stands in the request or beside it.

@@ -1,5 +1,3 @@
-using System.Collections.Concurrent;
-
 namespace VaultGrid.Grains.Custodies;
 
 /// <summary>
@@ -10,13 +8,9 @@ internal sealed class UnsharedKeys
 {
     private const int MaxKeys = 64 * 1024;
 
-    private readonly ConcurrentDictionary<Hash256, bool> _keys = new();
+    private readonly RecentlyUsed<Hash256, bool> _keys = new(MaxKeys);
 
-    public bool Contains(Hash256 key) => _keys.ContainsKey(key);
+    public bool Contains(Hash256 key) => _keys.TryFind(key, out _);
 
-    public void Add(Hash256 key)
-    {
-        if (!Contains(key) && _keys.TryAdd(key, true) && _keys.Count > MaxKeys)
-            _keys.Clear();
-    }
+    public void Add(Hash256 key) => _keys.Add(key, true);
 }

@@ -31,7 +31,7 @@ internal sealed partial class EnclaveGrain(
     private Task _overdue = Task.CompletedTask;
 
     // An enclave tells a step's answer once, so all calls that wait share one courier.
-    private Task<WitnessNeed>? _witnessing;
+    private readonly SharedCall<WitnessNeed> _witnessing = new();
 
     public async Task<Answer<EnclaveReply>> CallAsync(EnclaveMessage message, CancellationToken cancellationToken)
     {
@@ -108,7 +108,10 @@ internal sealed partial class EnclaveGrain(
         var began = time.GetTimestamp();
         for (var attempts = 0; attempts < WitnessAttempts; )
         {
-            var carrying = UnderWay.Share(ref _witnessing, () => new WitnessCourier(GrainFactory).RunAsync(node, CancellationToken.None));
+            var carrying = _witnessing.RunAsync(
+                () => new WitnessCourier(GrainFactory).RunAsync(node, CancellationToken.None),
+                Freshness.InFlight
+            );
             var done = await carrying.WaitAsync(cancellationToken);
             if (done.Call == call && !done.Answer.IsEmpty)
                 return new EnclaveReply(done.Answer);

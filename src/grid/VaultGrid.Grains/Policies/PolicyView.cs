@@ -9,12 +9,11 @@ namespace VaultGrid.Grains.Approvals;
 internal sealed class PolicyView(OtherSites sites, TimeProvider time)
 {
     // In bytes of documents: a policy with an address book weighs as much as a hundred without.
-    private const long MaxBytes = 8 * 1024 * 1024;
+    private const long MaxBytes = 16 * 1024 * 1024;
 
-    private readonly ConcurrentDictionary<Hash256, KeyPolicy> _known = new();
+    private readonly RecentlyUsed<Hash256, (KeyPolicy Policy, int Bytes)> _known = new(MaxBytes, cached => cached.Bytes);
     private readonly ConcurrentDictionary<Hash256, bool> _unshared = new();
     private readonly SuccessorLooks _looks = new(time);
-    private long _bytes;
 
     /// <summary>
     /// The policy that judges a request: the key's newest if that keeps it, else the one that it names. Null for an unknown one.
@@ -26,7 +25,7 @@ internal sealed class PolicyView(OtherSites sites, TimeProvider time)
         if (
             request is SignRequest sign
             && sign.Policy != default
-            && _looks.IsDue(sign.Policy, _known.GetValueOrDefault(sign.Policy))
+            && _looks.IsDue(sign.Policy, Cached(sign.Policy))
             && await NewestAsync(grains, sign, cancellationToken) is { } newest
             && newest.Keeps(sign)
         )
@@ -60,7 +59,7 @@ internal sealed class PolicyView(OtherSites sites, TimeProvider time)
 
     private async ValueTask<KeyPolicy?> NamedAsync(IGrainFactory grains, Request request, CancellationToken cancellationToken)
     {
-        if (_known.TryGetValue(request.Policy, out var known))
+        if (Cached(request.Policy) is { } known)
             return known;
 
         if (KeyOf(request) is { } key && await OfSharedKeyAsync(grains, request, key, cancellationToken) is { } inForce)
@@ -94,7 +93,7 @@ internal sealed class PolicyView(OtherSites sites, TimeProvider time)
     /// <summary>The newest policy of the key that is to sign. Once it was seen, that takes no statement.</summary>
     public async ValueTask<Outcome<KeyPolicy>> OfSignerAsync(IGrainFactory grains, SignRequest request, CancellationToken cancellationToken)
     {
-        if (_known.GetValueOrDefault(request.Policy) is { Rules: null } plain && _looks.IsQuiet(request.Policy))
+        if (Cached(request.Policy) is { Rules: null } plain && _looks.IsQuiet(request.Policy))
             return plain;
         if (
             !_unshared.ContainsKey(request.Key)
@@ -108,7 +107,7 @@ internal sealed class PolicyView(OtherSites sites, TimeProvider time)
                 (await grains.GetGrain<IClusterGrain>(cluster.ToString()).FindKeyAsync(request.Key, cancellationToken)).Value is not { } key
             )
                 continue;
-            var policy = _known.GetValueOrDefault(key.Policy) ?? Take(await OfClusterKeyAsync(grains, cluster, key.Key, cancellationToken));
+            var policy = Cached(key.Policy) ?? Take(await OfClusterKeyAsync(grains, cluster, key.Key, cancellationToken));
             if (policy is null)
                 continue;
             _unshared[request.Key] = true;
@@ -116,7 +115,7 @@ internal sealed class PolicyView(OtherSites sites, TimeProvider time)
         }
 
         _unshared.TryRemove(request.Key, out _);
-        return _known.TryGetValue(request.Policy, out var named)
+        return Cached(request.Policy) is { } named
             ? named
             : new Refusal(RefusalCode.GridUnavailable, "the key's policy can't be read now: ask again");
     }
@@ -142,7 +141,7 @@ internal sealed class PolicyView(OtherSites sites, TimeProvider time)
     {
         if (request.Policies is null)
             return await FindAsync(grains, request, cancellationToken);
-        if (SiteApprovals.SitesOf(request).Select(site => _known.GetValueOrDefault(site.Policy)).FirstOrDefault(IsTheirs) is { } seen)
+        if (SiteApprovals.SitesOf(request).Select(site => Cached(site.Policy)).FirstOrDefault(IsTheirs) is { } seen)
             return seen;
         var policies = (await OfSitesAsync(grains, request, cancellationToken)).Select(site => site.Policy).ToList();
         return policies.Find(IsTheirs) ?? (policies.Contains(null) ? null : policies[0]);
@@ -166,7 +165,7 @@ internal sealed class PolicyView(OtherSites sites, TimeProvider time)
     // What another site tells is kept with its cluster, for the time when that site is down.
     private async Task<KeyPolicy?> OfSiteAsync(IGrainFactory grains, RequestSite site, CancellationToken cancellationToken)
     {
-        if (_known.TryGetValue(site.Policy, out var known))
+        if (Cached(site.Policy) is { } known)
             return known;
         foreach (var id in site.Clusters.OrderBy(id => sites.Of(id) is not null))
         {
@@ -198,7 +197,7 @@ internal sealed class PolicyView(OtherSites sites, TimeProvider time)
     private KeyPolicy? Take(ReadOnlyMemory<byte> document)
     {
         var hash = Hash256.Of("policy", document.Span);
-        return _known.GetValueOrDefault(hash) ?? Take(hash, document);
+        return Cached(hash) ?? Take(hash, document);
     }
 
     private KeyPolicy? Take(Hash256 hash, ReadOnlyMemory<byte> document) =>
@@ -209,16 +208,9 @@ internal sealed class PolicyView(OtherSites sites, TimeProvider time)
     // The key under whose own policy it is approved; null where the cluster's administrators decide.
     private static Hash256? KeyOf(Request request) => request is SignRequest or ChangePolicyRequest ? request.ExistingKey() : null;
 
-    private KeyPolicy Remember(Hash256 hash, KeyPolicy policy, int bytes)
-    {
-        if (Interlocked.Add(ref _bytes, bytes) > MaxBytes)
-        {
-            _known.Clear();
-            Interlocked.Exchange(ref _bytes, bytes);
-        }
+    private KeyPolicy Remember(Hash256 hash, KeyPolicy policy, int bytes) => _known.GetOrAdd(hash, (policy, bytes)).Policy;
 
-        return _known[hash] = policy;
-    }
+    private KeyPolicy? Cached(Hash256 hash) => _known.TryFind(hash, out var cached) ? cached.Policy : null;
 
     private static async Task<ReadOnlyMemory<byte>> AskAsync(
         IGrainFactory grains,

@@ -1,5 +1,3 @@
-using System.Collections.Concurrent;
-
 namespace VaultGrid.Grains.Approvals;
 
 /// <summary>
@@ -8,11 +6,11 @@ namespace VaultGrid.Grains.Approvals;
 /// </summary>
 internal sealed class SuccessorLooks(TimeProvider time)
 {
-    private const int MaxPolicies = 65_536;
+    private const int MaxPolicies = 131_072;
 
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
 
-    private readonly ConcurrentDictionary<Hash256, Look> _looks = new();
+    private readonly RecentlyUsed<Hash256, Look> _looks = new(MaxPolicies);
 
     /// <summary>True where the caller is to ask now.</summary>
     /// <param name="hash">What a request names.</param>
@@ -31,14 +29,7 @@ internal sealed class SuccessorLooks(TimeProvider time)
 
     public void ExpectChange(Hash256 policy) => Of(policy).ExpectsChange = true;
 
-    private Look Of(Hash256 policy)
-    {
-        if (_looks.TryGetValue(policy, out var look))
-            return look;
-        if (_looks.Count >= MaxPolicies)
-            _looks.Clear();
-        return _looks.GetOrAdd(policy, new Look());
-    }
+    private Look Of(Hash256 policy) => _looks.Find(policy) ?? _looks.GetOrAdd(policy, new Look());
 
     private sealed class Look
     {

@@ -18,22 +18,17 @@ internal sealed class KeyLimitsGrain(KeyTotals totals, AuthoritiesView authoriti
 
     // By the policy's hash; null for one without totals.
     private readonly Dictionary<Hash256, PolicyRules?> _rules = [];
-    private Task<KeyLimitsReport>? _survey;
-    private long _begun;
+    private readonly SharedCall<KeyLimitsReport> _survey = new();
 
     public async Task<Answer<KeyLimitsReport>> ListAsync(Hash256? key, CancellationToken cancellationToken)
     {
         if (key is not null)
             return await SurveyAsync(key, cancellationToken);
-        if (_survey is null or { IsFaulted: true } || (_survey.IsCompleted && time.GetElapsedTime(_begun) >= options.Value.SafetyEvery))
-        {
-            _begun = time.GetTimestamp();
 
-            // No caller's cancellation may end it for the others.
-            _survey = SurveyAsync(only: null, CancellationToken.None);
-        }
-
-        return await _survey.WaitAsync(cancellationToken);
+        // With reuseIf, a survey that threw is repeated at once.
+        var freshness = Freshness.NoOlderThan(options.Value.SafetyEvery, time);
+        var survey = _survey.RunAsync(() => SurveyAsync(only: null, CancellationToken.None), freshness, reuseIf: _ => true);
+        return await survey.WaitAsync(cancellationToken);
     }
 
     private async Task<KeyLimitsReport> SurveyAsync(Hash256? only, CancellationToken cancellationToken)

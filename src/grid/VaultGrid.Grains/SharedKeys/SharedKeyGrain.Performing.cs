@@ -79,7 +79,7 @@ internal sealed partial class SharedKeyGrain
     public async Task<bool> FoundAtAsync(NodeId node, CancellationToken cancellationToken)
     {
         if (kept.State.Certified.IsEmpty)
-            await UnderWay.Share(ref _discovering, DiscoverAsync).WaitAsync(cancellationToken);
+            await _discovering.RunAsync(DiscoverAsync, Freshness.InFlight).WaitAsync(cancellationToken);
         if (!Known().Is(out var key, out _))
             return false;
 

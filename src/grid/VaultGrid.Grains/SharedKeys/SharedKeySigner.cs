@@ -25,7 +25,7 @@ internal sealed class SharedKeySigner(SharedKeyDesk desk, IGrainFactory grains, 
 
     // The holders that haven't been seen with the new version of a key that makes its links again.
     private readonly HashSet<NodeId> _changing = [];
-    private Task? _filling;
+    private readonly SharedCall _filling = new();
     private ClusterId? _home;
     private bool _isStopped;
     private uint _signatures;
@@ -73,7 +73,7 @@ internal sealed class SharedKeySigner(SharedKeyDesk desk, IGrainFactory grains, 
     {
         _penalties.ClearAccusations();
         _changing.Clear();
-        if (_filling is null || GroupToPrepare() is not { Links: not null })
+        if (_filling.Latest is null || GroupToPrepare() is not { Links: not null })
             return false;
         _changing.UnionWith(key.Nodes);
         PrepareWhenIdle();
@@ -128,12 +128,12 @@ internal sealed class SharedKeySigner(SharedKeyDesk desk, IGrainFactory grains, 
 
     private bool Prepares(KnownKey key) => Presigns(key) || (desk.Options.Pool > 0 && HasLinks(key));
 
-    private void PrepareWhenIdle() => _ = UnderWay.Share(ref _filling, () => Presigner.FillAsync(CancellationToken.None));
+    private void PrepareWhenIdle() => _ = _filling.RunAsync(() => Presigner.FillAsync(CancellationToken.None), Freshness.InFlight);
 
     private async Task ResumeLinkingAsync(List<NodeId> arrived)
     {
         // A session from before the change may have yet to fail.
-        await _filling!.ConfigureAwait(ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing);
+        await _filling.Latest!.ConfigureAwait(ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing);
         arrived.ForEach(_penalties.Forgive);
         PrepareWhenIdle();
     }

@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using VaultGrid.Grains.Enclaves;
 
 namespace VaultGrid.Grains.Clusters.Synchronisation;
@@ -9,7 +8,7 @@ public sealed class MemberList(IGrainFactory grains)
     private const int Limit = 1024;
 
     // By the record's hash, which never changes its meaning.
-    private readonly ConcurrentDictionary<Hash256, MembershipRecord> _known = new();
+    private readonly RecentlyUsed<Hash256, MembershipRecord> _known = new(Limit);
 
     /// <summary>Those of a cluster's nodes that its newest membership record names; all of them where no node tells that record.</summary>
     public async Task<ImmutableArray<NodeReport>> AmongAsync(ImmutableArray<NodeReport> reports, CancellationToken cancellationToken)
@@ -26,7 +25,7 @@ public sealed class MemberList(IGrainFactory grains)
 
     private async Task<MembershipRecord?> FindAsync(Hash256 hash, ImmutableArray<NodeReport> reports, CancellationToken cancellationToken)
     {
-        if (_known.TryGetValue(hash, out var known))
+        if (_known.TryFind(hash, out var known))
             return known;
         foreach (var source in reports.Where(report => SyncPlan.Takes(report) && report.Membership == hash))
         {
@@ -35,9 +34,7 @@ public sealed class MemberList(IGrainFactory grains)
                 continue;
             if (!MembershipRecord.Parse(last.Record.Document.Span).Is(out var membership, out _) || membership.Hash() != hash)
                 continue;
-            if (_known.Count >= Limit)
-                _known.Clear();
-            return _known[hash] = membership;
+            return _known.GetOrAdd(hash, membership);
         }
 
         return null;

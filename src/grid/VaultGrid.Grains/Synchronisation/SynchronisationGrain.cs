@@ -25,7 +25,7 @@ internal sealed partial class SynchronisationGrain(
     private static readonly TimeSpan ReminderPeriod = TimeSpan.FromMinutes(1);
 
     private readonly StrayShares _strays = new();
-    private Task? _finding;
+    private readonly SharedCall _finding = new();
     private ClusterId _cluster;
     private IGrainTimer? _timer;
     private string _lastProblems = "";
@@ -58,7 +58,7 @@ internal sealed partial class SynchronisationGrain(
         var report = await run.RunAsync(cancellationToken);
         await GrainFactory.GetGrain<IClusterGrain>(_cluster.ToString()).ReportAsync(run.Reports, cancellationToken);
         instruments.OnSynchronised(_cluster, report, time.GetElapsedTime(started));
-        _ = UnderWay.Share(ref _finding, () => FindStraysAsync(run.Reports));
+        _ = _finding.RunAsync(() => FindStraysAsync(run.Reports), Freshness.InFlight);
         Tell(report);
         return report;
     }

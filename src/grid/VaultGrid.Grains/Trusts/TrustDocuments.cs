@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using VaultGrid.Grains.Authorities;
 
 namespace VaultGrid.Grains.Trusts;
@@ -8,12 +7,12 @@ internal sealed class TrustDocuments(AuthoritiesView authorities)
 {
     private const int Limit = 256;
 
-    private readonly ConcurrentDictionary<Hash256, Trust> _known = new();
+    private readonly RecentlyUsed<Hash256, Trust> _known = new(Limit);
 
     /// <summary>A signed Trust; <c>trust.unknown</c> where the grid has none with this hash, or an HSM hasn't signed it yet.</summary>
     public async ValueTask<Outcome<Trust>> FindAsync(IGrainFactory grains, Hash256 hash, CancellationToken cancellationToken)
     {
-        if (_known.TryGetValue(hash, out var known))
+        if (_known.TryFind(hash, out var known))
             return known;
         var answer = await grains.GetGrain<ITrustGrain>(hash.ToString()).GetAsync(cancellationToken);
         if (!answer.ToOutcome().Is(out var report, out var refusal))
@@ -23,8 +22,6 @@ internal sealed class TrustDocuments(AuthoritiesView authorities)
         if (!Trust.Parse(report.Document.Span, authorities.Certificates).Is(out var trust, out refusal))
             return refusal;
 
-        if (_known.Count >= Limit)
-            _known.Clear();
-        return _known[hash] = trust;
+        return _known.GetOrAdd(hash, trust);
     }
 }

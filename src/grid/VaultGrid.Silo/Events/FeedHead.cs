@@ -9,8 +9,7 @@ internal sealed class FeedHead
 
     private readonly TimeProvider _time;
     private readonly Grouped<Done, long> _newest;
-    private readonly Lock _gate = new();
-    private Task<long>? _poll;
+    private readonly SharedCall<long> _poll = new() { OnThreadPool = true };
     private volatile bool _wasRead;
 
     public FeedHead(ISqlTables tables, TimeProvider time)
@@ -48,18 +47,11 @@ internal sealed class FeedHead
     {
         for (var started = _time.GetTimestamp(); _time.GetElapsedTime(started) < timeout; )
         {
-            if (await NextPollAsync().WaitAsync(cancellationToken) != position)
+            if (await _poll.RunAsync(PollAsync, Freshness.InFlight).WaitAsync(cancellationToken) != position)
                 return true;
         }
 
         return false;
-    }
-
-    // On the thread pool: the grain that began a poll may be gone before it ends.
-    private Task<long> NextPollAsync()
-    {
-        lock (_gate)
-            return _poll is { IsCompleted: false } ? _poll : _poll = Task.Run(PollAsync);
     }
 
     private async Task<long> PollAsync()

@@ -1,5 +1,3 @@
-using System.Collections.Concurrent;
-
 namespace VaultGrid.Client.Grains;
 
 /// <summary>Names and clusters of keys: requests and calls name a key by its hash, grants by its name.</summary>
@@ -11,7 +9,7 @@ internal sealed class KeyRegister(IGrainFactory grains, TimeProvider time)
     private static readonly TimeSpan KnownFor = TimeSpan.FromSeconds(5),
         UnknownFor = TimeSpan.FromMilliseconds(500);
 
-    private readonly ConcurrentDictionary<(Hash256 Key, ClusterId? Cluster), (Outcome<PlacedKey> Found, long At)> _known = new();
+    private readonly RecentlyUsed<(Hash256 Key, ClusterId? Cluster), (Outcome<PlacedKey> Found, long At)> _known = new(Limit);
 
     /// <summary>A key that nodes share, wherever they are, or one of these clusters'; <c>key.unknown</c>.</summary>
     public async ValueTask<Outcome<PlacedKey>> FindAsync(Hash256 key, IEnumerable<ClusterId> clusters, CancellationToken cancellationToken)
@@ -30,7 +28,7 @@ internal sealed class KeyRegister(IGrainFactory grains, TimeProvider time)
     private async ValueTask<Outcome<PlacedKey>> FindInAsync(Hash256 key, ClusterId? cluster, CancellationToken cancellationToken)
     {
         if (
-            _known.TryGetValue((key, cluster), out var known)
+            _known.TryFind((key, cluster), out var known)
             && time.GetElapsedTime(known.At) < (known.Found.Refusal is null ? KnownFor : UnknownFor)
         )
             return known.Found;
@@ -48,9 +46,7 @@ internal sealed class KeyRegister(IGrainFactory grains, TimeProvider time)
             found = new Refusal(RefusalCode.KeyUnknown, $"the grid has no key {key}");
         }
 
-        if (_known.Count >= Limit)
-            _known.Clear();
-        _known[(key, cluster)] = (found, time.GetTimestamp());
+        _known.Set((key, cluster), (found, time.GetTimestamp()));
         return found;
     }
 }

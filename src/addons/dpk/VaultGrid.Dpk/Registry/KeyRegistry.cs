@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Dpk;
@@ -6,12 +5,12 @@ namespace VaultGrid.Dpk;
 /// <summary>Looks devices up on the chain, and remembers their entries for a while. Thread-safe.</summary>
 public sealed class KeyRegistry : IDisposable
 {
-    private const int CacheLimit = 10_000;
+    private const int CacheLimit = 20_000;
 
     // After this long without the newer version, a reorganisation has undone it.
     private static readonly TimeSpan LongestLag = TimeSpan.FromMinutes(10);
 
-    private readonly ConcurrentDictionary<DeviceId, (RegistryEntry Entry, long Asked)> _cache = new();
+    private readonly RecentlyUsed<DeviceId, (RegistryEntry Entry, long Asked)> _cache = new(CacheLimit);
     private readonly IRegistryReader _reader;
     private readonly TimeProvider _time;
 
@@ -42,7 +41,7 @@ public sealed class KeyRegistry : IDisposable
 
     /// <summary>An entry that is at most <see cref="DpkNetwork.CacheSeconds"/> old.</summary>
     public async Task<Outcome<RegistryEntry>> EntryAsync(DeviceId id, CancellationToken cancellationToken = default) =>
-        _cache.TryGetValue(id, out var kept) && kept.Entry.IsTaken && _time.GetElapsedTime(kept.Asked).TotalSeconds < Network.CacheSeconds
+        _cache.TryFind(id, out var kept) && kept.Entry.IsTaken && _time.GetElapsedTime(kept.Asked).TotalSeconds < Network.CacheSeconds
             ? kept.Entry
             : await RefreshAsync(id, cancellationToken);
 
@@ -56,10 +55,8 @@ public sealed class KeyRegistry : IDisposable
         // Absence is not kept: a new device is found at once, and made-up names displace nothing.
         if (entry.Standing == Standing.Unknown)
             return entry;
-        if (_cache.Count >= CacheLimit && !_cache.ContainsKey(id))
-            _cache.Clear();
         return _cache
-            .AddOrUpdate(id, (entry, asked), (_, kept) =>
+            .AddOrUpdate(id, (entry, asked), kept =>
                 kept.Entry.Version > entry.Version && _time.GetElapsedTime(kept.Asked) < LongestLag ? kept : (entry, asked)
             )
             .Entry;

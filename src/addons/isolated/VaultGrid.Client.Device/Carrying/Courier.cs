@@ -9,13 +9,12 @@ namespace VaultGrid.Client.Device;
 internal sealed class Courier(PlatformCard card, SecretIdentity identity, DeviceOptions options) : IDisposable
 {
     private const int Attempts = 4,
-        KeptBatches = 32;
+        KeptBatches = 64;
 
     private static readonly TimeSpan Breath = TimeSpan.FromMilliseconds(20),
         WorthTelling = TimeSpan.FromSeconds(8);
 
-    private readonly Lock _gate = new();
-    private readonly OrderedDictionary<(NodeCard Node, uint Number), Task<Outcome<NonceBatch>>> _batches = [];
+    private readonly RecentlyUsed<(NodeCard Node, uint Number), SharedCall<Outcome<NonceBatch>>> _batches = new(KeptBatches);
 
     public PlatformClient Platform { get; } = new(card, identity, options.Silence);
 
@@ -96,17 +95,11 @@ internal sealed class Courier(PlatformCard card, SecretIdentity identity, Device
         return answer;
     }
 
-    // Fetched and verified once for all who get a nonce of it.
+    // A batch never changes, so it is fetched and verified once for all its nonces.
     private Task<Outcome<NonceBatch>> BatchAsync(NodeCard node, uint number)
     {
-        lock (_gate)
-        {
-            if (_batches.TryGetValue((node, number), out var known) && known is not { IsCompleted: true, Result.Refusal: not null })
-                return known;
-            if (_batches.Count == KeptBatches)
-                _batches.RemoveAt(0);
-            return _batches[(node, number)] = FetchAsync();
-        }
+        var anyAge = Freshness.NoOlderThan(TimeSpan.MaxValue, options.Time);
+        return _batches.GetOrAdd((node, number), new()).RunAsync(FetchAsync, anyAge, reuseIf: batch => batch.Refusal is null);
 
         async Task<Outcome<NonceBatch>> FetchAsync() =>
             (await Platform.AskAsync<NonceBatch>(new PlatformCall.GetBatch(node.Identity.Id, number), CancellationToken.None)).Then(batch =>

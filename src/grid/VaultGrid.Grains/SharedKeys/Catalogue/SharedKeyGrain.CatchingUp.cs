@@ -11,7 +11,7 @@ internal sealed partial class SharedKeyGrain
 {
     // How many holders had stated each replacement or deletion when it was last taken up.
     private readonly Dictionary<Hash256, int> _takenUp = [];
-    private Task? _discovering;
+    private readonly SharedCall _discovering = new();
     private bool _hasOwnEvidence;
     private int _evidenceTurn;
 
@@ -27,7 +27,7 @@ internal sealed partial class SharedKeyGrain
     private async ValueTask<Outcome<KnownKey>> FindAsync(CancellationToken cancellationToken)
     {
         if (kept.State.Certified.IsEmpty && !desk.Sites.All.IsEmpty)
-            await UnderWay.Share(ref _discovering, DiscoverAsync).WaitAsync(cancellationToken);
+            await _discovering.RunAsync(DiscoverAsync, Freshness.InFlight).WaitAsync(cancellationToken);
         return Known();
     }
 

@@ -9,7 +9,7 @@ internal sealed partial class CeremonyGrain
         if (kept.State.Report is null || HasEnded)
             await ForgetAsync();
         else
-            _ = UnderWay.Share(ref _running, DriveAsync);
+            _ = _running.RunAsync(DriveAsync, Freshness.InFlight);
     }
 
     // The reminder brings it back, once the state can be written again; where the reminder can't be written either, whoever asks for the

@@ -20,7 +20,7 @@ internal sealed partial class CeremonyGrain([Kept("ceremony")] Kept<CeremonyStat
     private static readonly Refusal IsBehind = new(RefusalCode.StateConflict, "another ceremony of this key goes on and has to end first");
 
     private readonly CancellationTokenSource _stopping = new();
-    private Task? _running;
+    private readonly SharedCall _running = new();
 
     // A new key is in force and its grain has written it down: whoever asked for it doesn't wait until its ceremony's end is written, too.
     // Who asks the members again hears of it from them.
@@ -64,7 +64,7 @@ internal sealed partial class CeremonyGrain([Kept("ceremony")] Kept<CeremonyStat
         if (!HasEnded)
         {
             await TakeApprovalsAsync(order, cancellationToken);
-            var driven = UnderWay.Share(ref _running, DriveAsync);
+            var driven = _running.RunAsync(DriveAsync, Freshness.InFlight);
             await Task.WhenAny(driven, _isMade.Task, Task.Delay(desk.Options.CeremonyWait, desk.Time, cancellationToken));
         }
 

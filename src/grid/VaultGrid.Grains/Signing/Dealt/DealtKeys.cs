@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using Microsoft.Extensions.Options;
 using VaultGrid.Grains.Clusters;
 
@@ -9,8 +8,8 @@ internal sealed class DealtKeys(IClusterGateways gateways, HolderBook holders, I
 {
     private const int Limit = 4096;
 
-    private readonly ConcurrentDictionary<Hash256, KeyReport> _reports = new();
-    private readonly ConcurrentDictionary<Hash256, NodePenalties> _penalties = new();
+    private readonly RecentlyUsed<Hash256, KeyReport> _reports = new(Limit);
+    private readonly RecentlyUsed<Hash256, NodePenalties> _penalties = new(Limit);
 
     // One for all keys: their presignatures cost the same enclaves much work.
     private readonly SessionLoad _load = new(time);
@@ -25,13 +24,13 @@ internal sealed class DealtKeys(IClusterGateways gateways, HolderBook holders, I
         CancellationToken cancellationToken
     )
     {
-        if (_reports.TryGetValue(key, out var known))
+        if (_reports.TryFind(key, out var known))
             return known;
         var best = new Refusal(RefusalCode.KeyUnknown, $"no cluster has a key with the hash {key}");
         foreach (var cluster in clusters)
         {
             if ((await gateways.To(grains, cluster).FindKeyAsync(key, cancellationToken)).Is(out var found, out var refusal))
-                return Remember(_reports, key, found);
+                return _reports.GetOrAdd(key, found);
             if (refusal.Code != RefusalCode.KeyUnknown)
                 best = refusal;
         }
@@ -47,8 +46,8 @@ internal sealed class DealtKeys(IClusterGateways gateways, HolderBook holders, I
                 RefusalCode.RequestCluster,
                 $"'{key.KeyId}' is a key of cluster {key.Cluster} alone: the request names one cluster, not several"
             );
-        if (!_penalties.TryGetValue(key.Key, out var penalties))
-            penalties = Remember(_penalties, key.Key, new NodePenalties(Options.Grudge, time));
+        if (!_penalties.TryFind(key.Key, out var penalties))
+            penalties = _penalties.GetOrAdd(key.Key, new NodePenalties(Options.Grudge, time));
         var ways = dealt.Clusters.Intersect(clusters).ToDictionary(cluster => cluster, cluster => gateways.To(grains, cluster));
 
         // No hedging: a try costs Paillier operations, and a cluster behind a channel is slow without being faulty.
@@ -67,12 +66,5 @@ internal sealed class DealtKeys(IClusterGateways gateways, HolderBook holders, I
                     ? new RemotePresignatures(grains.GetGrain<IPresignPoolGrain>(key.Key.ToString()), key, penalties)
                     : null,
         };
-    }
-
-    private static T Remember<T>(ConcurrentDictionary<Hash256, T> cache, Hash256 key, T value)
-    {
-        if (cache.Count >= Limit)
-            cache.Clear();
-        return cache.GetOrAdd(key, value);
     }
 }

@@ -11,8 +11,7 @@ internal sealed class PhoneRoster(Func<Task<List<EnrolledPhone>>> read, TimeProv
     /// <summary>So long a session can outlast its passkey, or its person's certificate.</summary>
     public static readonly TimeSpan MaxAge = TimeSpan.FromMinutes(1);
 
-    private readonly Lock _gate = new();
-    private Task<List<EnrolledPhone>>? _reading;
+    private readonly SharedCall<List<EnrolledPhone>> _reading = new();
     private volatile Snapshot? _last;
     private DateTimeOffset _restsUntil;
 
@@ -23,13 +22,7 @@ internal sealed class PhoneRoster(Func<Task<List<EnrolledPhone>>> read, TimeProv
     public async Task<EnrolledPhone?> FindAsync(Predicate<EnrolledPhone> isWanted)
     {
         var known = _last is { } last && time.GetUtcNow() - last.Time < MaxAge ? last.Phones.Find(isWanted) : null;
-        return known ?? (await SharedReadingAsync()).Find(isWanted);
-    }
-
-    private Task<List<EnrolledPhone>> SharedReadingAsync()
-    {
-        lock (_gate)
-            return _reading = _reading is { IsCompleted: false } running ? running : ReadAsync();
+        return known ?? (await _reading.RunAsync(ReadAsync, Freshness.InFlight)).Find(isWanted);
     }
 
     private async Task<List<EnrolledPhone>> ReadAsync()

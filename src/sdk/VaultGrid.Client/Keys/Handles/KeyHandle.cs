@@ -1,14 +1,12 @@
-using System.Collections.Concurrent;
-
 namespace VaultGrid.Client;
 
 /// <summary>The checks and the order of steps that all custodies share. A custody adds how it derives, calls and files.</summary>
 internal abstract class KeyHandle : IKey
 {
-    private const int CachedPaths = 1024;
+    private const int CachedPaths = 2048;
 
     // Saves each signature a round trip for the key that verifies it.
-    private readonly ConcurrentDictionary<DerivationPath, PublicKeyInfo> _publicKeys = new();
+    private readonly RecentlyUsed<DerivationPath, PublicKeyInfo> _publicKeys = new(CachedPaths);
 
     public abstract KeyDescription Description { get; }
 
@@ -22,8 +20,6 @@ internal abstract class KeyHandle : IKey
             return underivable;
         if (!(await DeriveAsync(path, cancellationToken).ConfigureAwait(false)).Is(out var key, out var refusal))
             return refusal;
-        if (_publicKeys.Count >= CachedPaths)
-            _publicKeys.Clear();
         return PublicBytes.Equal(_publicKeys.GetOrAdd(path, key).Bytes.Span, key.Bytes.Span)
             ? key
             : new Refusal(RefusalCode.EnclaveFault, $"'{Description.Name}' has another public key at {path} than before: don't use either");
@@ -165,7 +161,7 @@ internal abstract class KeyHandle : IKey
     }
 
     private async Task<Outcome<PublicKeyInfo>> KnownKeyAsync(DerivationPath path, CancellationToken cancellationToken) =>
-        _publicKeys.TryGetValue(path, out var known) ? known : await GetPublicKeyAsync(path, cancellationToken).ConfigureAwait(false);
+        _publicKeys.TryFind(path, out var known) ? known : await GetPublicKeyAsync(path, cancellationToken).ConfigureAwait(false);
 
     private Refusal? CheckPath(DerivationPath path)
     {

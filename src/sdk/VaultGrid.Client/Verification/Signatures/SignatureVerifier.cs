@@ -1,5 +1,3 @@
-using System.Collections.Concurrent;
-
 namespace VaultGrid.Client;
 
 /// <summary>
@@ -18,7 +16,7 @@ public sealed partial class SignatureVerifier
 
     private static readonly ExpectedSigner Unpinned = ExpectedSigner.Unknown("without pins, that is only the grid's word");
 
-    private readonly ConcurrentDictionary<(Hash256 Key, DerivationPath Account), ExpectedSigner> _signers = new();
+    private readonly RecentlyUsed<(Hash256 Key, DerivationPath Account), ExpectedSigner> _signers = new(MaxCachedSigners);
     private readonly GridVerifier? _verifier;
     private readonly ISignerSource? _shared;
 
@@ -184,7 +182,7 @@ public sealed partial class SignatureVerifier
         CancellationToken cancellationToken
     )
     {
-        if (_signers.TryGetValue((key, account), out var known))
+        if (_signers.TryFind((key, account), out var known))
             return known;
 
         // A key in shares has no hardened steps.
@@ -211,9 +209,8 @@ public sealed partial class SignatureVerifier
         // A key's public side never changes.
         ExpectedSigner Keep(ExpectedSigner signer)
         {
-            if (_signers.Count >= MaxCachedSigners)
-                _signers.Clear();
-            return _signers[(key, account)] = signer;
+            _signers.Set((key, account), signer);
+            return signer;
         }
     }
 }

@@ -12,7 +12,8 @@ internal sealed class AgentChain : IDisposable
     private static readonly TimeSpan FeeAge = TimeSpan.FromSeconds(1);
 
     private readonly EvmChain? _node;
-    private readonly SharedAnswer<Outcome<GasFees>> _fees;
+    private readonly SharedCall<Outcome<GasFees>> _fees = new() { OnThreadPool = true };
+    private readonly Freshness _feeFreshness;
 
     public AgentChain(ulong id, EthereumOptions options, TimeProvider time)
     {
@@ -27,7 +28,7 @@ internal sealed class AgentChain : IDisposable
                 },
                 time
             );
-        _fees = new(async () => Node.Is(out var client, out var refusal) ? await client.FeesAsync() : refusal, time);
+        _feeFreshness = Freshness.NoOlderThan(FeeAge, time);
     }
 
     public ulong Id { get; }
@@ -41,7 +42,13 @@ internal sealed class AgentChain : IDisposable
             : _node;
 
     /// <summary>What to offer for gas now.</summary>
-    public Task<Outcome<GasFees>> FeesAsync(CancellationToken cancellationToken) => _fees.GetAsync(FeeAge).WaitAsync(cancellationToken);
+    public Task<Outcome<GasFees>> FeesAsync(CancellationToken cancellationToken)
+    {
+        return _fees.RunAsync(ReadAsync, _feeFreshness).WaitAsync(cancellationToken);
+
+        async Task<Outcome<GasFees>> ReadAsync() =>
+            Node.Is(out var client, out var refusal) ? await client.FeesAsync(cancellationToken: CancellationToken.None) : refusal;
+    }
 
     /// <summary>The node's result, or its error with the data that libraries decode.</summary>
     public async Task<RpcResult<JsonElement>> AskAsync(string method, JsonArray parameters, CancellationToken cancellationToken)

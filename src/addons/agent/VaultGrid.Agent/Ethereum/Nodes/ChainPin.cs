@@ -9,23 +9,13 @@ namespace VaultGrid.Agent.Ethereum;
 /// Settles the one chain that transactions are signed for. Unless it is given, it is what the node named at first contact. That is kept
 /// on disk, so a node that names another chain later is refused, also after a restart. Thread-safe.
 /// </summary>
-internal sealed class ChainPin : IDisposable
+internal sealed class ChainPin(EthereumOptions options, string directory, TimeProvider time, Action<string> log) : IDisposable
 {
-    private readonly EthereumOptions _options;
-    private readonly string _directory;
-    private readonly TimeProvider _time;
-    private readonly Action<string> _log;
-    private readonly SharedAnswer<Outcome<AgentChain>> _settling;
+    private readonly SharedCall<Outcome<AgentChain>> _settling = new() { OnThreadPool = true };
     private volatile AgentChain? _chain;
 
-    public ChainPin(EthereumOptions options, string directory, TimeProvider time, Action<string> log)
-    {
-        (_options, _directory, _time, _log) = (options, directory, time, log);
-        _settling = new(SettleAsync, time);
-    }
-
     public async ValueTask<Outcome<AgentChain>> GetAsync(CancellationToken cancellationToken) =>
-        _chain is { } chain ? chain : await _settling.GetAsync(TimeSpan.Zero).WaitAsync(cancellationToken);
+        _chain is { } chain ? chain : await _settling.RunAsync(SettleAsync, Freshness.InFlight).WaitAsync(cancellationToken);
 
     public void Dispose() => _chain?.Dispose();
 
@@ -36,19 +26,19 @@ internal sealed class ChainPin : IDisposable
         if (!(await FindIdAsync()).Is(out var id, out var refusal))
             return refusal;
 
-        var source = _options.ChainId is null ? ", which the blockchain node named at first contact; --chain-id sets it" : "";
-        _log($"ethereum: signing transactions for {EthereumChain.Label(id)}{source}");
-        return _chain = new AgentChain(id, _options, _time);
+        var source = options.ChainId is null ? ", which the blockchain node named at first contact; --chain-id sets it" : "";
+        log($"ethereum: signing transactions for {EthereumChain.Label(id)}{source}");
+        return _chain = new AgentChain(id, options, time);
     }
 
     private async Task<Outcome<ulong>> FindIdAsync()
     {
-        if (_options.Node is not { } node)
-            return _options.ChainId!.Value;
+        if (options.Node is not { } node)
+            return options.ChainId!.Value;
 
         // The address may hold an API key, so the file is named by its hash.
-        var path = Path.Combine(_directory, $"node-{Hash256.Sha256(Encoding.UTF8.GetBytes(node.Url!.AbsoluteUri))}");
-        if (_options.ChainId is null && File.Exists(path))
+        var path = Path.Combine(directory, $"node-{Hash256.Sha256(Encoding.UTF8.GetBytes(node.Url!.AbsoluteUri))}");
+        if (options.ChainId is null && File.Exists(path))
         {
             return
                 ulong.TryParse(await File.ReadAllTextAsync(path), CultureInfo.InvariantCulture, out var kept)
@@ -57,10 +47,10 @@ internal sealed class ChainPin : IDisposable
                 : new Refusal(RefusalCode.FileMalformed, $"{path} holds no chain id: start the agent with --chain-id");
         }
 
-        var found = _options.ChainId is { } given ? given : await EvmChain.AskChainIdAsync(node, _time, CancellationToken.None);
+        var found = options.ChainId is { } given ? given : await EvmChain.AskChainIdAsync(node, time, CancellationToken.None);
         if (found.Is(out var id, out _))
         {
-            DurableFile.CreateDirectory(_directory);
+            DurableFile.CreateDirectory(directory);
             DurableFile.Write(path, id.ToString(CultureInfo.InvariantCulture));
         }
 

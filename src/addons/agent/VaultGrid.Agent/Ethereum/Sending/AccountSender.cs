@@ -15,6 +15,7 @@ internal sealed class AccountSender
     private const int RecordLimit = 1024;
 
     private readonly AgentCore _core;
+    private readonly ulong _chainId;
     private readonly EthereumAddress _address;
     private readonly SendJournal _journal;
     private readonly SendCallers _callers;
@@ -23,7 +24,7 @@ internal sealed class AccountSender
     private readonly GivenNonces _given;
     private readonly RecentPayments _recent;
     private readonly NodeLedger _ownLedger;
-    private readonly SharedAnswer<Outcome<string>> _walletAccount;
+    private readonly SharedCall<Outcome<string>> _walletAccount = new() { OnThreadPool = true };
 
     // A lock that is waited for in order, and that needs no disposing while a send still holds it.
     private readonly Channel<bool> _turn = Channel.CreateBounded<bool>(1);
@@ -46,10 +47,7 @@ internal sealed class AccountSender
         _unattended = new UnattendedSends(core, address, journal, _callers, recent, LedgerOf);
         (_told, _given) = (told, new GivenNonces(core, recent, IsAwaitingApprovalAsync, FirstFreeAsync));
         _ownLedger = new NodeLedger(node, address, journal, core.Time);
-        _walletAccount = new(
-            async () => core.Grid is { } grid ? await WalletLedger.FindAccountAsync(grid.Wallet, node.ChainId, address) : "",
-            core.Time
-        );
+        _chainId = node.ChainId;
     }
 
     public async Task<Outcome<ulong>> NextNonceAsync(EthereumTransaction transaction)
@@ -195,7 +193,8 @@ internal sealed class AccountSender
     {
         if (_walletLedger is null)
         {
-            if (!(await _walletAccount.GetAsync(since)).Is(out var name, out var refusal))
+            var account = await _walletAccount.RunAsync(FindWalletAccountAsync, Freshness.StartedSince(since, _core.Time));
+            if (!account.Is(out var name, out var refusal))
                 return refusal;
             if (name.Length == 0)
                 return _ownLedger;
@@ -204,4 +203,7 @@ internal sealed class AccountSender
 
         return _walletLedger;
     }
+
+    private async Task<Outcome<string>> FindWalletAccountAsync() =>
+        _core.Grid is { } grid ? await WalletLedger.FindAccountAsync(grid.Wallet, _chainId, _address) : "";
 }

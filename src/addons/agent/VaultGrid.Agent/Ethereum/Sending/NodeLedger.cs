@@ -8,18 +8,9 @@ namespace VaultGrid.Agent.Ethereum;
 /// The nonces of an address that the wallet doesn't have. No counter runs ahead: a send takes the lowest nonce that neither the node nor
 /// a record holds, so the next send fills any gap.
 /// </summary>
-internal sealed class NodeLedger : INonceLedger
+internal sealed class NodeLedger(EvmChain node, EthereumAddress address, SendJournal journal, TimeProvider time) : INonceLedger
 {
-    private readonly EvmChain _node;
-    private readonly EthereumAddress _address;
-    private readonly SendJournal _journal;
-    private readonly SharedAnswer<Outcome<Counts>> _counts;
-
-    public NodeLedger(EvmChain node, EthereumAddress address, SendJournal journal, TimeProvider time)
-    {
-        (_node, _address, _journal) = (node, address, journal);
-        _counts = new(CountAsync, time);
-    }
+    private readonly SharedCall<Outcome<Counts>> _counts = new() { OnThreadPool = true };
 
     public string? Wallet => null;
 
@@ -29,8 +20,8 @@ internal sealed class NodeLedger : INonceLedger
     public async Task<Outcome<ulong>> FirstFreeAsync(IEnumerable<ulong> others, long since)
     {
         // Before the counts: a record that goes in between is mined, and in them.
-        var held = _journal.All.Where(record => record.HoldsNonce).SelectMany(NoncesOf).Concat(others).ToHashSet();
-        if (!(await _counts.GetAsync(since)).Is(out var counts, out var refusal))
+        var held = journal.All.Where(record => record.HoldsNonce).SelectMany(NoncesOf).Concat(others).ToHashSet();
+        if (!(await CountsSinceAsync(since)).Is(out var counts, out var refusal))
             return refusal;
         var nonce = counts.Pending;
         while (held.Contains(nonce))
@@ -49,7 +40,7 @@ internal sealed class NodeLedger : INonceLedger
     {
         if (wanted is not { } nonce)
             return await NextAsync(transaction, since);
-        return (await _counts.GetAsync(since)).Then<ulong>(counts =>
+        return (await CountsSinceAsync(since)).Then<ulong>(counts =>
             nonce >= counts.Mined
                 ? nonce
                 : new Refusal(RefusalCode.ChainRefused, $"nonce too low: {nonce} is used, and the next is {counts.Pending}")
@@ -60,9 +51,9 @@ internal sealed class NodeLedger : INonceLedger
 
     public async Task<Outcome<Standing>> FindAsync(SendRecord record, bool isNonceGiven, long since)
     {
-        if (!(await _counts.GetAsync(since)).Is(out var counts, out var refusal))
+        if (!(await CountsSinceAsync(since)).Is(out var counts, out var refusal))
             return refusal;
-        var isHeld = _journal.All.Exists(other => other.Id != record.Id && other.HoldsNonce && other.Nonce == record.Nonce);
+        var isHeld = journal.All.Exists(other => other.Id != record.Id && other.HoldsNonce && other.Nonce == record.Nonce);
         return isNonceGiven || (record.Nonce >= counts.Pending && !isHeld) ? new Standing.Open() : new Standing.Contested();
     }
 
@@ -71,16 +62,16 @@ internal sealed class NodeLedger : INonceLedger
 
     /// <summary>True if this is the nonce that the chain takes next.</summary>
     public async Task<bool> IsDueAsync(ulong? nonce, long since) =>
-        (await _counts.GetAsync(since)).Is(out var counts, out _) && nonce == counts.Mined;
+        (await CountsSinceAsync(since)).Is(out var counts, out _) && nonce == counts.Mined;
 
     public async Task<Outcome<Done>> OfferAsync(string id, SignedEthereumTransaction signed, BlobSidecar? blobs)
     {
-        var answer = await _node.SendAsync(signed, blobs, CancellationToken.None);
+        var answer = await node.SendAsync(signed, blobs, CancellationToken.None);
         if (answer.IsAccepted)
             return default(Done);
 
         // The node may have it after all, and no record holds its nonce.
-        _counts.Forget();
+        _counts.Invalidate();
         return answer.Verdict switch
         {
             SendVerdict.InsufficientFunds => new Refusal(RefusalCode.ChainFunds, answer.Detail),
@@ -97,11 +88,11 @@ internal sealed class NodeLedger : INonceLedger
     /// <returns>Why accepted sends can't be mined; null if nothing holds them up.</returns>
     public async Task<string?> FollowAsync(long since)
     {
-        var sent = _journal.All.FindAll(record => record is { Wallet: null, State: SendState.Accepted or SendState.Answered });
-        if (sent.Count == 0 || !(await _counts.GetAsync(since)).Is(out var counts, out _))
+        var sent = journal.All.FindAll(record => record is { Wallet: null, State: SendState.Accepted or SendState.Answered });
+        if (sent.Count == 0 || !(await CountsSinceAsync(since)).Is(out var counts, out _))
             return null;
         foreach (var mined in sent.Where(record => record.State == SendState.Answered && record.Nonce < counts.Mined))
-            _journal.Remove(mined.Id);
+            journal.Remove(mined.Id);
 
         var next = counts.Pending;
         foreach (var lost in sent.Where(record => record.Nonce >= counts.Pending))
@@ -111,7 +102,7 @@ internal sealed class NodeLedger : INonceLedger
             if (lost.Offered.FirstOrDefault(signed => signed.Hash == lost.Hash) is not { Transaction: not Eip4844Transaction } whole)
                 return $"the blockchain node has lost {lost.Hash} with nonce {lost.Nonce}: send it again with that 'nonce'";
 
-            var answer = await _node.SendAsync(whole, CancellationToken.None);
+            var answer = await node.SendAsync(whole, CancellationToken.None);
             if (!answer.IsAccepted && answer.Verdict != SendVerdict.Spent)
                 return $"the blockchain node has lost {lost.Hash} with nonce {lost.Nonce}, and doesn't take it again ({answer.Detail})";
             next = lost.Nonce + 1;
@@ -123,18 +114,20 @@ internal sealed class NodeLedger : INonceLedger
     // Nodes leave authorisations out of their pending count. The chain takes one only with the nonce that is next by then.
     private IEnumerable<ulong> NoncesOf(SendRecord record) =>
         record
-            .Transaction.AuthorisedNoncesOf(_address)
+            .Transaction.AuthorisedNoncesOf(address)
             .TakeWhile((nonce, place) => nonce == record.Nonce + 1 + (ulong)place)
             .Prepend(record.Nonce);
 
     private string WhoHas(ulong nonce) =>
-        _journal.All.Exists(record => record.Nonce == nonce && record.State == SendState.Filed)
+        journal.All.Exists(record => record.Nonce == nonce && record.State == SendState.Filed)
             ? "a send has that awaits approval, or its repetition"
             : "the next send takes";
 
+    private Task<Outcome<Counts>> CountsSinceAsync(long since) => _counts.RunAsync(CountAsync, Freshness.StartedSince(since, time));
+
     private async Task<Outcome<Counts>> CountAsync()
     {
-        var (mined, pending) = (_node.NonceAsync(_address), _node.NonceAsync(_address, BlockTag.Pending));
+        var (mined, pending) = (node.NonceAsync(address), node.NonceAsync(address, BlockTag.Pending));
         if (!(await mined).Is(out var inBlocks, out var refusal) || !(await pending).Is(out var withPool, out refusal))
             return refusal;
         return new Counts(inBlocks, Math.Max(inBlocks, withPool));

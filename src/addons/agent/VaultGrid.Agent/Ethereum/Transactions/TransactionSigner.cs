@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using System.Text.Json.Nodes;
 using VaultGrid.Chain.Evm;
 using VaultGrid.Crypto.Ethereum;
@@ -11,10 +10,10 @@ namespace VaultGrid.Agent.Ethereum;
 /// </summary>
 internal sealed class TransactionSigner(AgentCore core, AccountSenders senders, RecentPayments recent)
 {
-    private const int RememberedLimit = 4096;
+    private const int RememberedLimit = 8192;
 
     // The approved transactions that callers have got, by the name under which their requests were filed.
-    private readonly ConcurrentDictionary<Hash256, EthereumTransaction> _handedOut = new();
+    private readonly RecentlyUsed<Hash256, EthereumTransaction> _handedOut = new(RememberedLimit);
 
     public async Task<RpcResult<JsonNode?>> SignAsync(AccountCall call)
     {
@@ -46,7 +45,7 @@ internal sealed class TransactionSigner(AgentCore core, AccountSenders senders, 
         var (key, aborted) = (call.Account.Key, call.Rpc.Aborted);
 
         // Whoever has the signature and asks with other fees wants to replace that transaction.
-        if (_handedOut.TryGetValue(name, out var earlier) && call.Transaction.Reprices(earlier) && _handedOut.TryRemove(name, out _))
+        if (_handedOut.TryFind(name, out var earlier) && call.Transaction.Reprices(earlier) && _handedOut.TryRemove(name, out _))
             core.Requests.Forget(key, name.AsSpan());
 
         if (call.Account.TakesOwnCalls && !core.Requests.Has(key, name.AsSpan()))
@@ -60,10 +59,8 @@ internal sealed class TransactionSigner(AgentCore core, AccountSenders senders, 
         var attended = await core.SignAttendedAsync(key, name.ToArray(), input, recent.PurposeOf(call), aborted);
         if (attended.Is(out var result, out _) && result is SignResult.Signed { Transaction: { } raw })
         {
-            if (_handedOut.Count >= RememberedLimit)
-                _handedOut.Clear();
             var signed = EthereumTransaction.DecodeSigned(raw.Span).Value;
-            _handedOut[name] = signed.Transaction;
+            _handedOut.Set(name, signed.Transaction);
             recent.Note(call.Transaction.Intent, signed.Hash, wasApproved: true);
         }
 
