@@ -4,10 +4,14 @@ using VaultGrid.Architecture.Tests.Enclave;
 
 namespace VaultGrid.Architecture.Tests;
 
-/// <summary>The enclave and the grains can be read from the bottom up, in the order of the table "Folders" in their READMEs.</summary>
+/// <summary>Enclave, grains and wallet can be read from the bottom up, in the order of the table "Folders" in their READMEs.</summary>
 public sealed partial class FolderOrderTests
 {
     private const string Grains = "VaultGrid.Grains";
+    private const string Wallet = "Wallets";
+
+    // The list of a silo's chains opens each through the table of families.
+    private static readonly string[] WalletExceptions = ["Chains/WalletChains.cs uses Families/ChainLinks.cs"];
 
     [Theory]
     [InlineData(EnclaveProgram.Project, "Program.cs")]
@@ -27,17 +31,43 @@ public sealed partial class FolderOrderTests
     [InlineData(Grains, "VaultGrid.Grains.dll")]
     public void No_folder_uses_a_folder_above_it(string project, string assembly)
     {
-        using var module = ModuleDefinition.ReadModule(BuiltFiles.PathOf(project, assembly));
-        var order = OrderOf(project);
-        var declared = SourceFile.ByDeclaredType(project);
-        var upwards =
-            from use in CompiledUses(module, declared).Concat(UsesOfConstants(module, project))
-            from declaring in EnclaveProgram.FilesOf(use.Type, declared)
-            where order.IndexOf(declaring.Folder) < order.IndexOf(use.User.Folder)
-            select $"{use.User.Name} uses {declaring.Name}";
-        string[] faults = [.. upwards.Distinct()];
-        Assert.True(faults.Length == 0, $"Move the shared part down, or pass it in from above:\n{string.Join('\n', faults)}");
+        var faults = UpwardUses(UsesBetweenFiles(project, assembly), OrderOf(project));
+        Assert.True(faults.Length == 0, Advice(faults));
     }
+
+    [Fact]
+    public void Wallet_readme_lists_each_folder_once_and_no_file_is_outside_them() =>
+        Assert.Equal(
+            SourceFile
+                .Of(Grains)
+                .Where(file => file.Folder is Wallet)
+                .Select(file => WithinWallet(file).Folder)
+                .Distinct()
+                .Order(StringComparer.Ordinal),
+            OrderOf($"{Grains}/{Wallet}").Order(StringComparer.Ordinal)
+        );
+
+    [Fact]
+    public void No_wallet_folder_uses_a_folder_above_it()
+    {
+        var uses =
+            from use in UsesBetweenFiles(Grains, $"{Grains}.dll")
+            where use is { User.Folder: Wallet, Used.Folder: Wallet }
+            select (WithinWallet(use.User), WithinWallet(use.Used));
+        var upwards = UpwardUses(uses, OrderOf($"{Grains}/{Wallet}"));
+        string[] faults = [.. upwards.Except(WalletExceptions)];
+        Assert.True(faults.Length == 0, Advice(faults));
+        Assert.Empty(WalletExceptions.Except(upwards));
+    }
+
+    [Fact]
+    public void No_wallet_type_spans_two_folders() =>
+        Assert.Empty(
+            from parts in SourceFile.ByDeclaredType(Grains)
+            where parts.Any(file => file.Folder is Wallet)
+            where parts.DistinctBy(file => Path.GetDirectoryName(file.Name)).Skip(1).Any()
+            select parts.Key
+        );
 
     // Grains' interfaces are in another assembly, which the order doesn't cover.
     [Fact]
@@ -48,7 +78,7 @@ public sealed partial class FolderOrderTests
         var contracts =
             from file in files
             where
-                file.Folder is "Wallets"
+                file.Folder is Wallet
                 || (file.Folder is "Bridges" && file.Code.Contains($"using {Grains}.Wallets;", StringComparison.Ordinal))
             from Match grain in GrainClass().Matches(file.Code)
             select $"I{grain.Groups[1].Value}";
@@ -56,16 +86,39 @@ public sealed partial class FolderOrderTests
         Assert.Superset(new HashSet<string> { "IWalletAccountGrain", "IWalletBridgeGrain" }, names);
         Assert.Empty(
             from file in files
-            where order.IndexOf(file.Folder) > order.IndexOf("Wallets")
+            where order.IndexOf(file.Folder) > order.IndexOf(Wallet)
             from name in names
             where file.Code.Contains(name, StringComparison.Ordinal)
             select $"{file.Name} calls {name}"
         );
     }
 
-    private static List<string> OrderOf(string project)
+    private static SourceFile WithinWallet(SourceFile file) => file with { Name = file.Name[$"{Wallet}/".Length..] };
+
+    private static string Advice(string[] faults) => $"Move the shared part down, or pass it in from above:\n{string.Join('\n', faults)}";
+
+    private static string[] UpwardUses(IEnumerable<(SourceFile User, SourceFile Used)> uses, List<string> order) =>
+        [
+            .. uses.Where(use => order.IndexOf(use.Used.Folder) < order.IndexOf(use.User.Folder))
+                .Select(use => $"{use.User.Name} uses {use.Used.Name}")
+                .Distinct(),
+        ];
+
+    private static List<(SourceFile User, SourceFile Used)> UsesBetweenFiles(string project, string assembly)
     {
-        var readme = File.ReadAllText(Repository.PathOf(TrackedFiles.Matching($"src/*/{project}/README.md").Single()));
+        using var module = ModuleDefinition.ReadModule(BuiltFiles.PathOf(project, assembly));
+        var declared = SourceFile.ByDeclaredType(project);
+        return
+        [
+            .. from use in CompiledUses(module, declared).Concat(UsesOfConstants(module, project))
+            from declaring in EnclaveProgram.FilesOf(use.Type, declared)
+            select (use.User, declaring),
+        ];
+    }
+
+    private static List<string> OrderOf(string directory)
+    {
+        var readme = File.ReadAllText(Repository.PathOf(TrackedFiles.Matching($"src/*/{directory}/README.md").Single()));
         var folders = readme.Split("\n## ").Single(section => section.StartsWith("Folders\n", StringComparison.Ordinal));
         return [.. Row().Matches(folders).Select(row => row.Groups[1].Value)];
     }

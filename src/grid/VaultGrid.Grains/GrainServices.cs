@@ -119,5 +119,9 @@ public static class GrainServices
         services.AddSingleton<CaseLookup>();
         services.AddSingleton<VerdictIntake>();
         services.AddSingleton<WalletRequests>();
+        services.AddSingleton<CheckOrder>();
+        services.AddSingleton<AccountStores>();
+        services.AddSingleton<KeyViews>();
+        services.AddSingleton<AccountServices>();
     }
 }

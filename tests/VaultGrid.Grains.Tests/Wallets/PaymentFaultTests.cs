@@ -1,4 +1,3 @@
-using Microsoft.Extensions.DependencyInjection;
 using VaultGrid.Crypto.Ethereum;
 using VaultGrid.Grains.Wallets;
 using static VaultGrid.Client.PaymentStates;
@@ -153,16 +152,16 @@ public sealed class PaymentFaultTests(WalletSite site) : WalletTests(site)
         Assert.Equal(RefusalCode.ChainUnavailable, (await account.CancelAsync("past", new() { FreeId = true })).Code());
 
         var turns = new ConcurrentExclusiveSchedulerPair().ExclusiveScheduler;
-        var (twin, ledger) = await TwinAsync(account);
-        await ledger.ChangeAsync("past", payment =>
+        var twin = await TwinAsync(account);
+        await twin.State.ChangeAsync("past", payment =>
             payment with
             {
                 Versions = [payment.Versions[0] with { Expires = DateTimeOffset.UnixEpoch }],
             }
         );
-        await Task.Factory.StartNew(() => twin.WakeAsync("past", Cancellation), Cancellation, default, turns).Unwrap();
+        await Task.Factory.StartNew(() => twin.Poller.WakeAsync("past", Cancellation), Cancellation, default, turns).Unwrap();
         Site.Node.IsDown = false;
-        await Task.Factory.StartNew(() => twin.WakeAsync("past", Cancellation), Cancellation, default, turns).Unwrap();
+        await Task.Factory.StartNew(() => twin.Poller.WakeAsync("past", Cancellation), Cancellation, default, turns).Unwrap();
         Assert.Equal(Unknown, (await account.GetAsync("past")).State);
         Assert.Equal(RefusalCode.WalletConflict, (await account.CancelAsync("past", new() { FreeId = true })).Code());
 
@@ -208,7 +207,7 @@ public sealed class PaymentFaultTests(WalletSite site) : WalletTests(site)
     {
         var account = await Site.OpenAsync();
         var turns = new ConcurrentExclusiveSchedulerPair().ExclusiveScheduler;
-        var (twin, _) = await TwinAsync(account);
+        var twin = await TwinAsync(account);
         for (var round = 0; round < 3; round++)
         {
             await Task.WhenAll(account.SendAsync($"here-{round}"), AtTwinAsync($"there-{round}"));
@@ -226,7 +225,7 @@ public sealed class PaymentFaultTests(WalletSite site) : WalletTests(site)
         {
             var order = new OrderPayment(id, account.Payee, "1", VaultSite.Caller);
             var answer = Task.Factory.StartNew(
-                () => twin.AnswerAsync(() => twin.OrderAsync(order, Cancellation), _ => false),
+                () => twin.Barrier.RunAsync(() => twin.Desk.OrderAsync(order, Cancellation), _ => false),
                 Cancellation,
                 default,
                 turns
@@ -235,16 +234,16 @@ public sealed class PaymentFaultTests(WalletSite site) : WalletTests(site)
         }
     }
 
-    private async Task<(AccountDesk Desk, AccountState Ledger)> TwinAsync(TestAccount account)
+    private async Task<ActiveAccount> TwinAsync(TestAccount account)
     {
         var (silo, store) = (Site.Site, Site.Site.Service<IWalletStore>());
-        var ledger = new AccountState(
+        var state = new AccountState(
             store,
             (await store.FindAccountAsync(account.Name, Cancellation))!,
             TestClock.Current,
             Site.UnlistedMoves
         );
         var chain = silo.Service<WalletChains>().Find("local").Value;
-        return (ActivatorUtilities.CreateInstance<AccountDesk>(silo.Service<IServiceProvider>(), chain, ledger), ledger);
+        return new ActiveAccount(silo.Service<AccountServices>(), (FamilyLink)chain, state);
     }
 }

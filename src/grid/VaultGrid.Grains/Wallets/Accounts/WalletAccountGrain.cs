@@ -1,134 +1,131 @@
 using Orleans.Concurrency;
-using VaultGrid.Grains.Authorities;
-using VaultGrid.Grains.Clusters.Synchronisation;
-using VaultGrid.Grains.Screenings;
 
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>
-/// Where an account's <see cref="AccountDesk"/> lives. It stays, and looks at the chain, as long as payments are under way or a final block
-/// is watched.
+/// Hosts an <see cref="ActiveAccount"/>. The grain stays active and polls the chain while payments are unfinished, or a final block is
+/// watched for a reorganisation.
 /// </summary>
 [Reentrant]
-internal sealed partial class WalletAccountGrain(
-    IWalletStore store,
-    IDepositStore deposits,
-    IExternalTransactionStore strangers,
-    WalletChains chains,
-    LedgerFactory keepers,
-    WalletRequests requests,
-    ScreeningDesk screenings,
-    MemberList members,
-    TotalsPreview totals,
-    AuthoritiesView authorities,
-    TimeProvider time,
-    ILogger<WalletAccountGrain> logger
-) : Grain, IWalletAccountGrain
+internal sealed partial class WalletAccountGrain(AccountServices services, WalletChains chains, ILogger<WalletAccountGrain> logger)
+    : Grain,
+        IWalletAccountGrain
 {
-    // A watcher that waits for a refill keeps that from adding addresses.
-    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2);
+    // Kept short: while the chain's watcher waits for this report, a ledger replay can't register addresses with that watcher.
+    private static readonly TimeSpan LedgerReportTimeout = TimeSpan.FromSeconds(2);
 
-    private AccountDesk? _desk;
-    private IGrainTimer? _following;
-    private RefusalCode? _trouble;
-    private string? _alarm;
+    private ActiveAccount? _account;
+    private IGrainTimer? _pollTimer;
+    private RefusalCode? _lastChainFailure;
+    private string? _lastAlarm;
 
     private string Name => this.GetPrimaryKeyString();
 
     public Task<Answer<WalletPage<BalanceReport>>> GetBalancesAsync(CancellationToken cancellationToken) =>
-        AtDeskAsync(desk => desk.BalancesAsync(cancellationToken), cancellationToken);
+        RunAsync(account => account.Balances.ReadAsync(cancellationToken), cancellationToken);
 
     public Task<Answer<Payment>> PreviewAsync(OrderPayment order, CancellationToken cancellationToken) =>
-        AtDeskAsync(desk => desk.PreviewAsync(order, cancellationToken), cancellationToken);
+        RunAsync(account => account.Intake.PreviewAsync(order, cancellationToken), cancellationToken);
 
     public Task<Answer<Payment>> OrderAsync(OrderPayment order, CancellationToken cancellationToken) =>
-        PayAsync(desk => desk.OrderAsync(order, cancellationToken), cancellationToken);
+        RunOrderAsync(account => account.Desk.OrderAsync(order, cancellationToken), cancellationToken);
 
     public Task<Answer<Payment>> SubmitAsync(SubmitSignature command, CancellationToken cancellationToken) =>
-        PayAsync(desk => desk.SubmitAsync(command, cancellationToken), cancellationToken);
+        RunOrderAsync(account => account.Signatures.SubmitAsync(command, cancellationToken), cancellationToken);
 
     public Task<Answer<Payment>> ReplaceAsync(ReplacePayment command, CancellationToken cancellationToken) =>
-        ChangeAsync(desk => desk.ReplaceAsync(command, cancellationToken), cancellationToken);
+        RunCaughtUpAsync(account => account.Replacer.ReplaceAsync(command, cancellationToken), cancellationToken);
 
     public Task<Answer<WalletAccount>> RepairAsync(CancellationToken cancellationToken) =>
-        ChangeAsync(desk => desk.RepairAsync(cancellationToken), cancellationToken);
+        RunCaughtUpAsync(account => account.Tracker.RepairAsync(cancellationToken), cancellationToken);
 
     public Task<Answer<WalletPage<StrangerReport>>> ListStrangersAsync(string? after, int limit, CancellationToken cancellationToken) =>
-        ChangeAsync(desk => desk.Strangers.ListAsync(after, limit, cancellationToken), cancellationToken);
+        RunCaughtUpAsync(account => account.External.ListAsync(after, limit, cancellationToken), cancellationToken);
 
     public Task<Answer<WalletAccount>> AdoptAsync(Adopt command, string caller, CancellationToken cancellationToken) =>
-        ChangeAsync(desk => desk.Strangers.AdoptAsync(command, caller, cancellationToken), cancellationToken);
+        RunCaughtUpAsync(account => account.External.AdoptAsync(command, caller, cancellationToken), cancellationToken);
 
     public Task<Answer<WalletAccount>> SetUsedElsewhereAsync(bool isUsedElsewhere, CancellationToken cancellationToken) =>
-        ChangeAsync(desk => desk.Strangers.SetUsedElsewhereAsync(isUsedElsewhere), cancellationToken);
+        RunCaughtUpAsync(account => account.External.SetUsedElsewhereAsync(isUsedElsewhere), cancellationToken);
 
     public Task<Answer<BatchReport>> PreviewBatchAsync(OrderBatch order, CancellationToken cancellationToken) =>
-        AtDeskAsync(desk => desk.PreviewBatchAsync(order, cancellationToken), cancellationToken);
+        RunAsync(account => account.BatchIntake.PreviewAsync(order, cancellationToken), cancellationToken);
 
     public Task<Answer<BatchReport>> OrderBatchAsync(OrderBatch order, CancellationToken cancellationToken) =>
-        PayAsync(desk => desk.OrderBatchAsync(order, cancellationToken), cancellationToken);
+        RunOrderAsync(account => account.Batches.OrderAsync(order, cancellationToken), cancellationToken);
 
     public Task<Answer<BatchReport>> CancelBatchAsync(ReplacePayment command, CancellationToken cancellationToken) =>
-        ChangeAsync(desk => desk.CancelBatchAsync(command, cancellationToken), cancellationToken);
+        RunCaughtUpAsync(account => account.Batches.CancelAsync(command, cancellationToken), cancellationToken);
 
     public Task<Answer<Payment>> GetPaymentAsync(string id, CancellationToken cancellationToken) =>
-        ChangeAsync(desk => desk.GetAsync(id), cancellationToken);
+        RunCaughtUpAsync(account => account.Desk.GetAsync(id), cancellationToken);
 
     public Task<Answer<BatchReport>> GetBatchAsync(string id, CancellationToken cancellationToken) =>
-        ChangeAsync(desk => desk.GetBatchAsync(id), cancellationToken);
+        RunCaughtUpAsync(account => account.Batches.GetAsync(id), cancellationToken);
 
     public Task<Answer<WalletAccount>> ReviseAsync(WalletAccount origin, CancellationToken cancellationToken) =>
-        AtDeskAsync(desk => desk.ReviseAsync(origin), cancellationToken);
+        RunAsync(account => account.Maintenance.ReviseAsync(origin), cancellationToken);
 
-    public Task<Answer<Nothing>> CatchUpAsync(CancellationToken cancellationToken) => TryAsync(desk => desk.HoldAsync(), cancellationToken);
+    public Task<Answer<Nothing>> CatchUpAsync(CancellationToken cancellationToken) =>
+        TryAsync(account => account.Barrier.CatchUpAsync(), cancellationToken);
 
     public async Task<LedgerReport> GlanceAsync(CancellationToken cancellationToken) =>
-        (await AtDeskAsync<LedgerReport>(async desk => await desk.GlanceAsync(Moment), cancellationToken)).Value ?? new(Name);
+        (
+            await RunAsync<LedgerReport>(
+                async account => await account.Maintenance.ReportLedgerAsync(LedgerReportTimeout),
+                cancellationToken
+            )
+        ).Value
+        ?? new(Name);
 
     public Task<Answer<Nothing>> ConfirmAsync(CancellationToken cancellationToken) =>
-        TryAsync(async desk => await desk.ConfirmAsync() ?? await desk.TellAsync(), cancellationToken);
+        TryAsync(account => account.Maintenance.SyncAsync(), cancellationToken);
 
     public Task<Answer<Nothing>> NoteAsync(ImmutableArray<WalletNote> notes, CancellationToken cancellationToken) =>
-        TryAsync(desk => desk.Keeper!.AppendAsync(notes), cancellationToken);
+        TryAsync(account => account.Maintenance.Coordinator!.AppendAsync(notes), cancellationToken);
 
     public Task<Answer<RecoveredAccountReport>> TakeBackAsync(ImmutableArray<WalletNote> notes, CancellationToken cancellationToken) =>
-        AtDeskAsync(desk => desk.TakeBackAsync(notes, cancellationToken), cancellationToken);
+        RunAsync(account => account.Replay.ReplayAsync(notes, cancellationToken), cancellationToken);
 
     public Task<Answer<Nothing>> TendLedgerAsync(bool acceptsLacks, CancellationToken cancellationToken) =>
-        TryAsync(desk => desk.Keeper!.MaintainAsync(acceptsLacks), cancellationToken);
+        TryAsync(account => account.Maintenance.Coordinator!.MaintainAsync(acceptsLacks), cancellationToken);
 
     public async Task AcknowledgeRefillAsync(CancellationToken cancellationToken)
     {
-        if ((await OpenAsync(cancellationToken)).Is(out var desk, out _))
-            await desk.Keeper!.AcknowledgeAsync();
+        if ((await OpenAsync(cancellationToken)).Is(out var account, out _))
+            await account.Maintenance.Coordinator!.AcknowledgeAsync();
     }
 
     public Task WakeAsync(string? payment, CancellationToken cancellationToken) =>
-        AtDeskAsync<Nothing>(
-            async desk =>
+        RunAsync<Nothing>(
+            async account =>
             {
-                await desk.WakeAsync(payment, cancellationToken);
+                await account.Poller.WakeAsync(payment, cancellationToken);
                 return Nothing.Value;
             },
             cancellationToken
         );
 
-    private Task<Answer<Nothing>> TryAsync(Func<AccountDesk, Task<Refusal?>> work, CancellationToken cancellationToken) =>
-        AtDeskAsync<Nothing>(async desk => await work(desk) is { } refusal ? refusal : Nothing.Value, cancellationToken);
+    private Task<Answer<Nothing>> TryAsync(Func<ActiveAccount, Task<Refusal?>> work, CancellationToken cancellationToken) =>
+        RunAsync<Nothing>(async account => await work(account) is { } refusal ? refusal : Nothing.Value, cancellationToken);
 
-    private Task<Answer<T>> ChangeAsync<T>(Func<AccountDesk, Task<Outcome<T>>> command, CancellationToken cancellationToken)
+    private Task<Answer<T>> RunCaughtUpAsync<T>(Func<ActiveAccount, Task<Outcome<T>>> command, CancellationToken cancellationToken)
         where T : class =>
-        AtDeskAsync(desk => desk.AnswerAsync(() => command(desk), code => code == RefusalCode.ResourceUnknown), cancellationToken);
+        RunAsync(
+            account => account.Barrier.RunAsync(() => command(account), code => code == RefusalCode.ResourceUnknown),
+            cancellationToken
+        );
 
-    // A backend refunds an order that is refused for good.
-    private Task<Answer<T>> PayAsync<T>(Func<AccountDesk, Task<Outcome<T>>> command, CancellationToken cancellationToken)
-        where T : class => AtDeskAsync(desk => desk.AnswerAsync(() => command(desk), code => !code.IsRetriable()), cancellationToken);
+    // A backend refunds an order that is refused for good, so every such refusal is first confirmed against the ledger.
+    private Task<Answer<T>> RunOrderAsync<T>(Func<ActiveAccount, Task<Outcome<T>>> command, CancellationToken cancellationToken)
+        where T : class =>
+        RunAsync(account => account.Barrier.RunAsync(() => command(account), code => !code.IsRetriable()), cancellationToken);
 
-    private async Task<Answer<T>> AtDeskAsync<T>(Func<AccountDesk, Task<Outcome<T>>> command, CancellationToken cancellationToken)
+    private async Task<Answer<T>> RunAsync<T>(Func<ActiveAccount, Task<Outcome<T>>> command, CancellationToken cancellationToken)
         where T : class
     {
         cancellationToken.ThrowIfCancellationRequested();
-        if (!(await OpenAsync(cancellationToken)).Is(out var desk, out var refusal))
+        if (!(await OpenAsync(cancellationToken)).Is(out var account, out var refusal))
         {
             DeactivateOnIdle();
             return refusal;
@@ -136,79 +133,65 @@ internal sealed partial class WalletAccountGrain(
 
         try
         {
-            return await command(desk);
+            return await command(account);
         }
         finally
         {
-            ReportAlarm(desk);
-            if (desk.IsBusy)
-                _following ??= this.RegisterGrainTimer(
-                    FollowAsync,
-                    new GrainTimerCreationOptions(TimeSpan.Zero, desk.PollInterval) { KeepAlive = true, Interleave = true }
+            ReportAlarm(account);
+            if (account.Poller.HasWork)
+                _pollTimer ??= this.RegisterGrainTimer(
+                    PollAsync,
+                    new GrainTimerCreationOptions(TimeSpan.Zero, account.Chain.PollInterval) { KeepAlive = true, Interleave = true }
                 );
         }
     }
 
-    private async ValueTask<Outcome<AccountDesk>> OpenAsync(CancellationToken cancellationToken)
+    private async ValueTask<Outcome<ActiveAccount>> OpenAsync(CancellationToken cancellationToken)
     {
-        if (_desk is { HasMoved: false })
-            return _desk;
-        if (!(await GrainFactory.FindAccountAsync(store, Name, cancellationToken)).Is(out var account, out var refusal))
+        if (_account is { Barrier.HasKeyChanged: false })
+            return _account;
+        if (!(await GrainFactory.FindAccountAsync(services.Stores.Wallet, Name, cancellationToken)).Is(out var row, out var refusal))
             return refusal;
-        if (!chains.Find(account.Chain).Is(out var chain, out refusal))
+        if (!chains.Find(row.Chain).Is(out var chain, out refusal))
             return refusal;
-        var ledger = new AccountState(store, account, time, logger);
-        await ledger.RefreshAsync();
-        if (_desk is not { HasMoved: false })
-            _desk = new AccountDesk(
-                chain,
-                ledger,
-                GrainFactory,
-                requests,
-                screenings,
-                members,
-                totals,
-                authorities,
-                deposits,
-                keepers,
-                strangers,
-                store,
-                time
-            );
-        return _desk;
+        var state = new AccountState(services.Stores.Wallet, row, services.Time, logger);
+        await state.RefreshAsync();
+        if (_account is not { Barrier.HasKeyChanged: false })
+            _account = new ActiveAccount(services, (FamilyLink)chain, state);
+        return _account;
     }
 
-    private async Task FollowAsync(CancellationToken cancellationToken)
+    private async Task PollAsync(CancellationToken cancellationToken)
     {
         try
         {
-            if ((await OpenAsync(cancellationToken)).Is(out var desk, out var trouble))
-                trouble = await desk.FollowAsync(cancellationToken);
-            if (trouble is not null && trouble.Code != _trouble)
-                LogBlind(logger, Name, trouble.Detail);
-            _trouble = trouble?.Code;
+            if ((await OpenAsync(cancellationToken)).Is(out var account, out var chainFailure))
+                chainFailure = await account.Poller.PollAsync(cancellationToken);
+            if (chainFailure is not null && chainFailure.Code != _lastChainFailure)
+                LogBlind(logger, Name, chainFailure.Detail);
+            _lastChainFailure = chainFailure?.Code;
         }
         catch (SiloUnavailableException)
         {
-            // This silo is stopping, and the next goes on.
+            // This silo is stopping. Another silo will resume the polling.
         }
         catch (Exception exception) when (exception.MayPass())
         {
             LogInterrupted(logger, exception, Name);
         }
 
-        ReportAlarm(_desk!);
-        if (_desk!.IsBusy)
+        ReportAlarm(_account!);
+        if (_account!.Poller.HasWork)
             return;
-        _following?.Dispose();
-        _following = null;
+        _pollTimer?.Dispose();
+        _pollTimer = null;
     }
 
-    private void ReportAlarm(AccountDesk desk)
+    private void ReportAlarm(ActiveAccount account)
     {
-        if (desk.Alarm is { } alarm && alarm != _alarm)
+        if (account.State.Account.Alarm is { } alarm && alarm != _lastAlarm)
             LogAlarm(logger, Name, alarm);
-        _alarm = desk.Alarm;
+        _lastAlarm = account.State.Account.Alarm;
     }
 
     [LoggerMessage(EventId = 7104, Level = LogLevel.Error, Message = "Account {Account} has lost final payments: {Alarm}")]

@@ -3,23 +3,25 @@ using VaultGrid.Grains.Approvals;
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>
-/// Brings an account's batches on an EVM chain to their signatures: files the request, has each payout signed once it has its approvals,
-/// and closes the request after the last. Each step starts from what is stored, so any may be repeated after a crash.
+/// Gets an account's EVM batches signed: files a batch's request, signs each approved payout, and closes the request after the last. Each
+/// step starts from stored state, so any may be repeated after a crash.
 /// </summary>
 internal sealed class BatchSigning(
     WalletRequests requests,
-    AccountState ledger,
+    AccountState state,
+    StoredBatches batches,
+    PaymentChecks checks,
     PaymentSigning signing,
     PaymentSending sending,
     TimeProvider time
 )
 {
-    // Without a new approval only time helps: a delay of the rules, a limit that is used up. Each try is a line of the audit log.
-    private static readonly TimeSpan Pause = TimeSpan.FromMinutes(1);
+    // The pause before a refused batch is retried without a new approval. Each attempt adds a line to the enclaves' audit logs.
+    private static readonly TimeSpan Backoff = TimeSpan.FromMinutes(1);
 
     private readonly GrainLock _lock = new();
 
-    // The batches whose requests are open, each with the version of its request's row at the last whole try.
+    // The batches with open signing requests, each with the request's row version and the time of the last complete attempt.
     private readonly Dictionary<BatchPlace, (long Version, DateTimeOffset At)?> _open = [];
 
     private long _verdicts;
@@ -30,7 +32,7 @@ internal sealed class BatchSigning(
     public Task AdvanceAsync(CancellationToken cancellationToken) =>
         _lock.TakeAsync(async () =>
         {
-            foreach (var payout in ledger.Open.Where(IsWaiting).OrderBy(payment => payment.Number))
+            foreach (var payout in state.Open.Where(IsWaiting).OrderBy(payment => payment.Number))
                 _open.TryAdd(payout.Batch!, null);
             foreach (var batch in _open.Keys.ToList())
             {
@@ -38,28 +40,28 @@ internal sealed class BatchSigning(
                     await SignAsync(batch, cancellationToken);
                 if (Waiting(batch).Count > 0)
                     continue;
-                await requests.GrainOf(batch.Request).ExecuteAsync(cancellationToken);
+                await requests.ExecuteAsync(batch.Request, cancellationToken);
                 _open.Remove(batch);
             }
 
             return true;
         });
 
-    /// <summary>Has a batch's request closed once none of its payouts waits, though they have ended without this.</summary>
-    public void Follow(BatchPlace batch) => _open.TryAdd(batch, null);
+    /// <summary>Ensures that a batch's request is closed once no payout waits, even if a replay has finished the payouts.</summary>
+    public void CloseWhenDone(BatchPlace batch) => _open.TryAdd(batch, null);
 
-    /// <summary>Has every batch tried again at once: verdicts have come.</summary>
-    public void Reconsider()
+    /// <summary>Lets every batch be retried at once, because screeners' verdicts have arrived.</summary>
+    public void ResetBackoff()
     {
         foreach (var batch in _open.Keys.ToList())
             _open[batch] = null;
         _verdicts++;
     }
 
-    /// <summary>Files a batch's request, unless it is filed. Answers why it could not be, if it could not.</summary>
+    /// <summary>Files a batch's signing request. Idempotent. Returns why filing failed, or null.</summary>
     public async Task<Refusal?> FileAsync(string id, CancellationToken cancellationToken)
     {
-        var batch = (await ledger.FindBatchAsync(id)).StillStored();
+        var batch = (await batches.FindAsync(id)).StillStored();
         _open.TryAdd(new BatchPlace(batch.Id, batch.RequestId, Carrier: null), null);
         var command = new SubmitRequest(batch.Request, batch.Document, batch.Caller);
         return (await requests.SubmitAsync(batch.RequestId, command, cancellationToken)).Refusal?.ToRefusal();
@@ -68,7 +70,7 @@ internal sealed class BatchSigning(
     private static bool IsWaiting(Payment payout) => payout.Phase() is PaymentPhase.AwaitsBatch;
 
     private List<Payment> Waiting(BatchPlace batch) =>
-        [.. ledger.Open.Where(payment => payment.Batch == batch && IsWaiting(payment)).OrderBy(payment => payment.Number)];
+        [.. state.Open.Where(payment => payment.Batch == batch && IsWaiting(payment)).OrderBy(payment => payment.Number)];
 
     private async Task SignAsync(BatchPlace batch, CancellationToken cancellationToken)
     {
@@ -76,37 +78,38 @@ internal sealed class BatchSigning(
         if (record.Report is null)
         {
             if (await FileAsync(batch.Id, cancellationToken) is { } unfiled)
-                await ledger.ChangeAsync([.. Waiting(batch).Select(payout => (payout, payout with { Detail = unfiled.Detail }))]);
+                await state.ChangeAsync([.. Waiting(batch).Select(payout => (payout, payout.WaitingFor(unfiled)))]);
             return;
         }
 
         if (record.Report.IsRejected())
         {
             foreach (var some in Waiting(batch).Chunk(WalletLimits.Questions))
-                await Task.WhenAll(some.Select(payout => signing.EndItemAsync(payout, record.Report, cancellationToken)));
+                await Task.WhenAll(some.Select(payout => signing.RejectPayoutAsync(payout, record.Report, cancellationToken)));
             return;
         }
 
         var (now, verdicts) = (time.GetUtcNow(), _verdicts);
         if (
             record is { Approvals.IsEmpty: true, HasLapsed: false }
-            || (_open[batch] is { } last && last.Version == record.Version && now.IsWithin(Pause, last.At))
+            || (_open[batch] is { } last && last.Version == record.Version && now.IsWithin(Backoff, last.At))
         )
             return;
 
         var (approved, lacking) = (new List<Payment>(), new List<(Payment, Payment)>());
         foreach (var payout in Waiting(batch))
         {
-            if (await signing.LackAsync(payout, record.Approvals, cancellationToken) is { } lack)
-                lacking.Add((payout, payout with { Detail = lack }));
+            var candidate = new SigningCandidate(payout, payout.Versions[0], record.Approvals);
+            if (await checks.BeforeSigningAsync(candidate, cancellationToken) is { } notReady)
+                lacking.Add((payout, payout.WaitingFor(notReady)));
             else
                 approved.Add(payout);
         }
 
-        await ledger.ChangeAsync(lacking);
+        await state.ChangeAsync(lacking);
         foreach (var some in approved.Chunk(WalletLimits.Questions))
         {
-            var answered = await Task.WhenAll(some.Select(payout => signing.SignItemAsync(payout, record.Approvals, cancellationToken)));
+            var answered = await Task.WhenAll(some.Select(payout => signing.SignPayoutAsync(payout, record.Approvals, cancellationToken)));
             await sending.SendAsync();
             if (answered.Contains(false))
                 return;

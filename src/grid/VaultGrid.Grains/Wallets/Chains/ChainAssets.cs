@@ -64,6 +64,9 @@ internal sealed class ChainAssets
     public AssetUnit? UnitOf(string? contract) =>
         All.FirstOrDefault(asset => asset.ContractAddress == contract) is { } known ? UnitOf(known) : null;
 
+    /// <summary>The asset of a contract. An unknown token is named by its contract, and counted in its smallest units.</summary>
+    public AssetUnit UnitOrContractOf(string? contract) => UnitOf(contract) ?? new AssetUnit(contract!, 0, contract);
+
     /// <summary>A move with the symbol and the decimals of its asset, where they are known.</summary>
     public AssetMove Named(AssetMove move) => move with { Asset = UnitOf(move.Asset.Contract) ?? move.Asset };
 

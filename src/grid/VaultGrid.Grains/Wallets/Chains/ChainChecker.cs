@@ -9,11 +9,11 @@ internal sealed class ChainChecker(ChainLink chain, TimeProvider time)
     private static readonly TimeSpan CacheLife = TimeSpan.FromMinutes(10);
     private static readonly TimeSpan CachePatience = TimeSpan.FromSeconds(2);
 
-    private readonly Recent<ChainExamination> _examination = new(chain.ExamineAsync, chain.PollInterval, time);
+    private readonly SharedCall<ChainExamination> _examination = new() { OnThreadPool = true };
 
     public async Task<Answer<ChainCheckReport>> CheckAsync(bool cached, CancellationToken cancellationToken)
     {
-        var examination = cached ? _examination.GetAsync(CacheLife) : _examination.GetAsync();
+        var examination = _examination.RunAsync(chain.ExamineAsync, Freshness.NoOlderThan(cached ? CacheLife : chain.PollInterval, time));
         if (cached && !await examination.EndsWithinAsync(CachePatience, time, cancellationToken))
             return new Refusal(RefusalCode.ChainUnavailable, "the blockchain nodes are being checked; repeat the call");
 

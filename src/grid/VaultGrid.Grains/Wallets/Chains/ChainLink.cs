@@ -127,18 +127,12 @@ internal abstract class ChainLink : IDisposable
         CancellationToken cancellationToken
     );
 
-    public abstract IChainAccount Open(AccountState ledger, HeldFunds screened);
-
     /// <summary>Adds the transaction that the caller built to its transfer. They must agree: statements show the transfer.</summary>
     public virtual Outcome<Transfer> WithBuilt(Transfer transfer, OrderPayment order, WalletAccount account) =>
         new Refusal(RefusalCode.InputMalformed, $"on {Id} the wallet builds every transaction itself: give the order none");
 
     /// <summary>Why this chain's deposits can't be swept as ordered; null where they can.</summary>
     public virtual string? SweepFault(OrderSweeps order) => null;
-
-    public abstract IChainGate OpenGate(GateBooks books);
-
-    public abstract ISweepChain OpenSweeps(SweepTerms terms, SweepPayments payments, SweepStores stores, TimeProvider time);
 
     public abstract void Dispose();
 }

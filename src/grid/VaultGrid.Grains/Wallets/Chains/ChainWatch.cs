@@ -1,39 +1,34 @@
+using VaultGrid.Chain;
+
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>A silo's one look at a chain in each poll interval, for all its accounts. It is taken only while one of them asks.</summary>
-internal sealed class ChainWatch
+internal sealed class ChainWatch(ChainLink chain, TimeProvider time)
 {
-    private readonly ChainLink _chain;
-    private readonly Recent<Outcome<ChainHead>> _head;
-    private readonly Recent<Outcome<ulong>> _final;
+    private readonly SharedCall<Outcome<ChainHead>> _head = new() { OnThreadPool = true };
+    private readonly SharedCall<Outcome<ulong>> _final = new() { OnThreadPool = true };
+    private readonly Freshness _withinPollInterval = Freshness.NoOlderThan(chain.PollInterval, time);
     private ChainHead? _last;
     private ulong _lastFinal;
 
-    public ChainWatch(ChainLink chain, TimeProvider time)
-    {
-        _chain = chain;
-        _head = new(AskAsync, chain.PollInterval, time);
-        _final = new(AskFinalHeightAsync, chain.PollInterval, time);
-    }
+    public Task<Outcome<ChainHead>> HeadAsync() => _head.RunAsync(AskAsync, _withinPollInterval);
 
-    public Task<Outcome<ChainHead>> HeadAsync() => _head.GetAsync();
+    public Task<Outcome<ulong>> FinalHeightAsync() => _final.RunAsync(AskFinalHeightAsync, _withinPollInterval);
 
-    public Task<Outcome<ulong>> FinalHeightAsync() => _final.GetAsync();
-
-    /// <summary>Asks now. A height that has risen is asked for twice, since one answer may be early.</summary>
+    /// <summary>Reads the final height now, and twice if it has risen: a node may report a block as final too early.</summary>
     public async Task<Outcome<ulong>> AskFinalHeightAsync()
     {
-        var first = await _chain.FinalHeightAsync();
-        if (!first.Is(out var named, out _) || named <= _lastFinal)
-            return first;
-        return (await _chain.FinalHeightAsync()).Then<ulong>(again => _lastFinal = Math.Min(named, again));
+        var read = await RepeatedReads.LowerOfTwoAsync(() => chain.FinalHeightAsync(), confirmed: _lastFinal);
+        if (read.Is(out var height, out _))
+            _lastFinal = height;
+        return read;
     }
 
     private async Task<Outcome<ChainHead>> AskAsync()
     {
-        if (!(await _chain.HeightAsync()).Is(out var height, out var refusal))
+        if (!(await chain.HeightAsync()).Is(out var height, out var refusal))
             return refusal;
-        if (!(await _chain.BlockHashAsync(height)).Is(out var hash, out refusal))
+        if (!(await chain.BlockHashAsync(height)).Is(out var hash, out refusal))
             return refusal;
         var block = new ChainBlock(height, hash);
         if (_last is not { } last)
@@ -43,7 +38,7 @@ internal sealed class ChainWatch
 
         var isExtended =
             height > last.Block.Number
-            && (await _chain.BlockHashAsync(last.Block.Number)).Is(out var before, out _)
+            && (await chain.BlockHashAsync(last.Block.Number)).Is(out var before, out _)
             && before == last.Block.Hash;
         return _last = new ChainHead(block, isExtended ? last.Forks : last.Forks + 1);
     }

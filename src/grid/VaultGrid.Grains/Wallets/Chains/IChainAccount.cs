@@ -47,8 +47,6 @@ internal interface IChainAccount
     /// <summary>The same of a stored order.</summary>
     PaidTerms TermsOf(Payment payment);
 
-    IExternalTransactionFinder FindStrangers(ExternalTransactions book, AccountPast past);
-
     /// <summary>The transaction with its signature; null unless the bytes are that very transaction, signed by this account.</summary>
     PaymentVersion? Verify(PaymentVersion version, ReadOnlySpan<byte> signed);
 
@@ -70,7 +68,7 @@ internal interface IChainAccount
 }
 
 /// <summary>What is to be paid; everything where there is no amount.</summary>
-internal sealed partial record Transfer(string To, Asset Asset, UInt256? Amount, ReadOnlyMemory<byte> Data)
+internal sealed record Transfer(string To, Asset Asset, UInt256? Amount, ReadOnlyMemory<byte> Data)
 {
     /// <summary>Who orders it, for <see cref="AccountState.Holding"/>.</summary>
     public string? Caller { get; init; }
@@ -83,7 +81,13 @@ internal sealed partial record Transfer(string To, Asset Asset, UInt256? Amount,
 
     /// <summary>In Bitcoin, the exact amounts that the same transaction pays besides.</summary>
     public IReadOnlyList<Transfer> Others { get; init; } = [];
+
+    /// <summary>The transaction, if the caller built it.</summary>
+    public CallerTransaction? Built { get; init; }
 }
+
+/// <summary>A transaction that the caller built, with its call data and any nonce that it demands. Its family adds the rest.</summary>
+internal abstract record CallerTransaction(ReadOnlyMemory<byte> Data, ulong? Nonce);
 
 /// <summary>An unsigned transaction, what it pays, and the most that the chain takes for it.</summary>
 internal sealed record Draft(ReadOnlyMemory<byte> Transaction, UInt256 MaxFee, UInt256 Amount = default, ulong? Nonce = null)

@@ -3,25 +3,25 @@ using VaultGrid.Grains.Enclaves;
 
 namespace VaultGrid.Grains.Wallets;
 
-/// <summary>What the nodes of the grid know of an account's past, and the <see cref="ChainRule"/> that follows from it.</summary>
-internal sealed class AccountPast(IGrainFactory grains, AccountState ledger, ILedger notes)
+/// <summary>Decides whether an account's records may be incomplete, and stores that in its <see cref="ChainRule"/>.</summary>
+internal sealed class AccountPast(IGrainFactory grains, AccountState state, ILedger notes)
 {
-    /// <summary>Nothing is a stranger until the account has all that a majority of its holders have noted.</summary>
+    /// <summary>Reads a majority of the ledger. Before that, the wallet's own lost payment could be mistaken for an external one.</summary>
     public Task<Refusal?> RecallAsync() => notes.ReadMajorityAsync();
 
     public Task ChangeRuleAsync(Func<ChainRule, ChainRule> change) =>
-        ledger.ChangeAccountAsync(account => ChainRules.Change(account, change));
+        state.ChangeAccountAsync(account => ChainRules.Change(account, change));
 
-    /// <summary>An account of 0.4.0 that has strangers keeps paying as it did.</summary>
-    public Task TakeOverAsync(bool hasStrangers) =>
-        ledger.ChangeAccountAsync(account => ChainRules.Change(account, _ => account.ChainRule ?? new() { UsedElsewhere = hasStrangers }));
+    /// <summary>Marks an account from release 0.4.0 as used elsewhere if it has external transactions, so that it keeps paying.</summary>
+    public Task TakeOverAsync(bool hasExternal) =>
+        state.ChangeAccountAsync(account => ChainRules.Change(account, _ => account.ChainRule ?? new() { UsedElsewhere = hasExternal }));
 
     /// <summary>Doubts the account if its key is older than most of its nodes, as after a restore: others may have paid with it.</summary>
     public async Task<Refusal?> CheckKeyAgeAsync()
     {
-        if (ledger.Account is { Key: null } or { ChainRule.IsDoubted: true })
+        if (state.Account is { Key: null } or { ChainRule.IsDoubted: true })
             return null;
-        if (!(await WalletKey.FindAsync(grains, ledger.Account, known: null, CancellationToken.None)).Is(out var key, out var refusal))
+        if (!(await WalletKey.FindAsync(grains, state.Account, known: null, CancellationToken.None)).Is(out var key, out var refusal))
             return refusal;
         var site = await grains.AttachedAsync();
         var holders = site.Nodes.Where(node =>

@@ -1,14 +1,12 @@
 namespace VaultGrid.Grains.Wallets;
 
-/// <summary>How a stranger becomes a payment. The chain then takes it to its end, like any that was sent. Pure.</summary>
+/// <summary>Turns an external transaction into a payment, which is then tracked like any broadcast payment. Pure.</summary>
 internal static class AdoptedPayments
 {
-    public static bool HasTransaction(this Payment? payment, string hash) => payment?.Versions.Any(version => version.Hash == hash) is true;
-
     /// <summary>Refuses an id that is paid, can still be paid by its own transaction, or was told as unpaid.</summary>
-    public static Refusal? CheckAdoptable(this Payment stored, Stranger stranger)
+    public static Refusal? CheckAdoptable(this Payment stored, Stranger external)
     {
-        var isDisplaced = stored is { State: PaymentState.Unknown, Batch: not { Carrier: not null } } && stored.Nonce == stranger.Nonce;
+        var isDisplaced = stored is { State: PaymentState.Unknown, Batch: not { Carrier: not null } } && stored.Nonce == external.Nonce;
         var why = stored switch
         {
             { FreesId: true } or { IsAbandoned: true } => null,
@@ -23,7 +21,7 @@ internal static class AdoptedPayments
 
     /// <summary>The record of an order that the wallet never had.</summary>
     public static Payment Unordered(
-        Stranger stranger,
+        Stranger external,
         WalletAccount account,
         AssetUnit asset,
         AssetUnit coin,
@@ -33,12 +31,12 @@ internal static class AdoptedPayments
         new()
         {
             Account = account.Name,
-            Id = stranger.PaidId!,
+            Id = external.PaidId!,
             Number = account.Payments + 1,
-            Order = OrderedTerms.HashOf(stranger.Terms),
+            Order = OrderedTerms.HashOf(external.Terms),
             Chain = account.Chain,
-            To = stranger.Terms.To,
-            Amount = stranger.Terms.Amount,
+            To = external.Terms.To,
+            Amount = external.Terms.Amount,
             Asset = asset,
             Coin = coin,
             Purpose = "adopted from the chain",
@@ -48,24 +46,24 @@ internal static class AdoptedPayments
         };
 
     /// <summary>Of payouts that share a transaction only one has the fee, so that sums count it once.</summary>
-    public static Payment PaidBy(this Payment order, Stranger stranger, bool hasFee)
+    public static Payment PaidBy(this Payment order, Stranger external, bool hasFee)
     {
-        var fee = hasFee ? stranger.Fee : 0;
+        var fee = hasFee ? external.Fee : 0;
         var version = new PaymentVersion
         {
             Transaction = default,
             MaxFee = fee,
             FeeCeiling = fee,
             Expires = order.Ordered,
-            Hash = stranger.Hash,
+            Hash = external.Hash,
         };
         var alone = order with
         {
-            Nonce = stranger.Nonce,
+            Nonce = external.Nonce,
             FurtherNonces = 0,
             Batch = order.Batch?.Carrier is null ? order.Batch : null,
             Screening = null,
         };
-        return alone.RecoveredAsSent(stranger.Nonce, [version]);
+        return alone.RecoveredAsSent(external.Nonce, [version]);
     }
 }

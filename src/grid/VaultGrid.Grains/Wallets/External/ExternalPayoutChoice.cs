@@ -1,6 +1,6 @@
 namespace VaultGrid.Grains.Wallets;
 
-/// <summary>Reads which stranger a person means. Pure.</summary>
+/// <summary>Works out which payout of an external transaction an operator means. Pure.</summary>
 internal static class ExternalPayoutChoice
 {
     private const int HashDigits = 64;
@@ -15,7 +15,9 @@ internal static class ExternalPayoutChoice
             : new Refusal(RefusalCode.InputMalformed, $"a transaction's hash has {HashDigits} hex digits");
     }
 
-    /// <summary>The payout that has an id's terms. Where those are unknown, the one that has held its order, or the only one.</summary>
+    /// <summary>
+    /// Picks the payout that matches an order. For an unknown order, picks the payout that blocked its id, or the only one.
+    /// </summary>
     public static Outcome<Stranger> For(string id, PaidTerms? ordered, List<Stranger> free)
     {
         if (free.Count == 0)

@@ -1,120 +1,176 @@
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>
-/// The chain rule: an order that equals a stranger is neither signed nor dropped, and while a stranger can't be read, no order is. Used on
-/// the turns of one activation.
+/// Guards against paying an order twice after its records were lost. An external transaction is one that the account's key has sent, and
+/// that no payment explains. An order with the same payee and amount is neither signed nor dropped. While an external transaction can't
+/// be read, all orders wait.
 /// </summary>
 internal sealed class ExternalTransactionCheck(
     IChainAccount onChain,
     IExternalTransactionFinder finder,
-    ExternalTransactions book,
-    AccountState ledger,
+    ExternalTransactions external,
+    AccountState state,
     TimeSpan pollInterval,
     TimeProvider time
-)
+) : IPaymentCheck
 {
-    // How long orders wait for a search. It goes on without them.
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
+    // How long orders wait for a search of the chain. The search then continues in the background.
+    private static readonly TimeSpan SearchTimeout = TimeSpan.FromSeconds(10);
 
-    private readonly SharedAnswer<Nothing> _look = new(pollInterval, time);
-    private Task<Refusal?>? _search;
+    private readonly SharedCall<Refusal?> _chainRead = new();
+    private readonly SharedCall<Refusal?> _search = new();
     private long _searchBegan;
 
-    // A deposit address only sweeps what it has, which can't be done twice.
-    public bool Applies => ledger.Account is { Parent: null, ChainRule: not { UsedElsewhere: true } };
+    // A deposit address needs no check: it only sweeps its balance, which can't be done twice.
+    private bool Applies => state.Account is { Parent: null, ChainRule: not { UsedElsewhere: true } };
 
-    /// <summary>
-    /// Why new orders must wait. To be asked after their draft, even a refused one: a stranger may have taken the funds, and a backend
-    /// refunds what is refused.
-    /// </summary>
-    public async Task<Refusal?> HoldNewAsync(IEnumerable<OrderedTerms> orders, Refusal? undrafted)
+    public async Task<Refusal?> BeforeOrderAsync(IEnumerable<OrderedTerms> orders, Refusal? draftRefusal)
     {
-        if (undrafted is null)
-            return await HoldAsync(orders, ownHash: null);
-        return Applies && !undrafted.Code.IsRetriable() && orders.Any() ? await LookAndHoldAsync(orders) : null;
+        if (draftRefusal is null)
+            return await SearchAndCompareAsync(orders, ownHash: null);
+
+        // A backend refunds a refused order, but the funds may be lacking just because an external transaction has paid that order.
+        if (!Applies || draftRefusal.Code.IsRetriable() || !orders.Any())
+            return null;
+        return await RereadAndCompareAsync(orders);
     }
 
-    /// <summary>The same for a stored order, by what the nodes last told. Its own transaction is no stranger to it.</summary>
-    public async Task<Refusal?> HoldAsync(Payment payment, string? ownHash = null) =>
-        Concerns(payment) ? await HoldAsync(OrdersOf(payment), ownHash) : null;
+    // An external transaction would use up an EVM payment's nonce. In Bitcoin it may have spent other coins while the payment waited.
+    public Task<Refusal?> BeforeSigningAsync(SigningCandidate candidate, CancellationToken cancellationToken) =>
+        onChain is INonceAccount || time.GetUtcNow().IsWithin(pollInterval, candidate.Payment.Ordered)
+            ? CheckByLastReadAsync(candidate.Payment)
+            : CheckByNewReadAsync(candidate.Payment);
 
-    /// <summary>The same before enclaves sign it. Nonces are counted anyway, but other coins may have been spent while it waited.</summary>
-    public Task<Refusal?> HoldSigningAsync(Payment payment) =>
-        onChain is INonceAccount || time.GetUtcNow().IsWithin(pollInterval, payment.Ordered)
-            ? HoldAsync(payment)
-            : LookAndHoldAsync(payment);
+    public Task<Refusal?> BeforeNonceAsync(Payment payment) => CheckByLastReadAsync(payment);
 
-    /// <summary>The same after a new look.</summary>
-    public async Task<Refusal?> LookAndHoldAsync(Payment payment) => Concerns(payment) ? await LookAndHoldAsync(OrdersOf(payment)) : null;
+    public async Task<Refusal?> BeforeSubmissionAsync(Payment payment, string hash)
+    {
+        // A nonce is assigned only once all external transactions below it are known. Bitcoin's coins give no such guarantee.
+        if (payment.Nonce is not null)
+            return null;
+        return await CheckByLastReadAsync(payment, hash);
+    }
 
-    /// <summary>Looks and searches now.</summary>
-    public async Task<Refusal?> RefreshAsync() => Applies ? await LookAsync() ?? await SearchAsync() : null;
+    public Task<Refusal?> BeforeDropAsync(Payment payment) => CheckByNewReadAsync(payment);
 
-    /// <summary>Ends the alarm once nothing holds an order back.</summary>
+    /// <summary>Searches the chain for new external transactions now.</summary>
+    public async Task<Refusal?> RefreshAsync()
+    {
+        if (!Applies)
+            return null;
+        if (await ReadChainAsync() is { } chainFailure)
+            return chainFailure;
+        return await SearchAsync();
+    }
+
+    /// <summary>Clears the account's alarm once no external transaction holds an order back.</summary>
     public async Task ReviewAlarmAsync()
     {
-        if (ledger.Account.Search.Alarm is not null && !(Applies && (finder.Blindness is not null || await book.HoldsOrdersAsync())))
-            await book.ChangeAsync(search => search with { Alarm = null });
+        if (state.Account.Search.Alarm is null)
+            return;
+        if (Applies)
+        {
+            if (finder.WhyUnreadable is not null)
+                return;
+            if (await external.HoldsOrdersAsync())
+                return;
+        }
+
+        await external.ChangeAsync(search => search with { Alarm = null });
     }
 
-    // Fillers and sweeps are the wallet's own, and a payment that is unknown is never told as unpaid.
+    // Gap fillers and sweeps are no customers' orders, and a payment in the state 'unknown' is never reported as unpaid.
     private bool Concerns(Payment payment) => Applies && payment is { State: PaymentState.AwaitsSignature, Order: not null, Sweep: null };
 
     private IEnumerable<OrderedTerms> OrdersOf(Payment payment) =>
-        ledger.WithPayouts(payment).ToList().Select(one => new OrderedTerms(one.Id, onChain.TermsOf(one)));
+        state.WithPayouts(payment).ToList().Select(one => new OrderedTerms(one.Id, onChain.TermsOf(one)));
 
-    // While the blockchain nodes are silent, known strangers still count. All orders wait only where notes may be lost.
-    private async Task<Refusal?> LookAndHoldAsync(IEnumerable<OrderedTerms> orders)
+    private async Task<Refusal?> CheckByLastReadAsync(Payment payment, string? ownHash = null)
     {
-        if (await LookAsync() is not { } unseen)
-            return await HoldAsync(orders, ownHash: null);
-        return ledger.Account.ChainRule is { IsDoubted: true } ? unseen : await CompareAsync(orders, ownHash: null);
+        if (!Concerns(payment))
+            return null;
+        return await SearchAndCompareAsync(OrdersOf(payment), ownHash);
     }
 
-    private async Task<Refusal?> HoldAsync(IEnumerable<OrderedTerms> orders, string? ownHash) =>
-        await SearchAsync() ?? await CompareAsync(orders, ownHash);
+    private async Task<Refusal?> CheckByNewReadAsync(Payment payment)
+    {
+        if (!Concerns(payment))
+            return null;
+        return await RereadAndCompareAsync(OrdersOf(payment));
+    }
+
+    private async Task<Refusal?> RereadAndCompareAsync(IEnumerable<OrderedTerms> orders)
+    {
+        if (await ReadChainAsync() is not { } chainFailure)
+            return await SearchAndCompareAsync(orders, ownHash: null);
+
+        // Without blockchain nodes, the known external transactions suffice, unless the ledger may have lost entries.
+        if (state.Account.ChainRule is { IsDoubted: true })
+            return chainFailure;
+        return await CompareAsync(orders, ownHash: null);
+    }
+
+    private async Task<Refusal?> SearchAndCompareAsync(IEnumerable<OrderedTerms> orders, string? ownHash)
+    {
+        if (await SearchAsync() is { } searchFailure)
+            return searchFailure;
+        return await CompareAsync(orders, ownHash);
+    }
 
     private async Task<Refusal?> CompareAsync(IEnumerable<OrderedTerms> orders, string? ownHash)
     {
         if (!Applies)
             return null;
-
-        var why = finder.Blindness;
-        foreach (var order in ledger.Account.Search.Writes > 0 ? orders : [])
+        var refusal = finder.WhyUnreadable is { } unreadable ? PossiblyPaid(hash: null, unreadable) : null;
+        foreach (var order in state.Account.Search.Writes > 0 ? orders : [])
         {
-            if ((await book.FindEqualAsync(order)).FindAll(stranger => stranger.Hash != ownHash) is not [var first, ..] equal)
+            var matches = await external.FindMatchingAsync(order);
+            if (matches.FindAll(payout => payout.Hash != ownHash) is not [var first, ..] others)
                 continue;
-            await book.PutAsync([.. equal.Where(one => one.HeldId is null).Select(one => one with { HeldId = order.Id })]);
-            why ??=
+            await external.PutAsync([.. others.Where(one => one.HeldId is null).Select(one => one with { HeldId = order.Id })]);
+            refusal ??= PossiblyPaid(
+                first.Hash,
                 $"'{order.Id}' may be paid already: transaction {first.Hash} has its payee and amount, and the wallet has no note of it; "
-                + $"run 'vaultgrid wallet adopt {ledger.Account.Name} HASH' with --id if that paid an order, or else with --none";
+                    + $"run 'vaultgrid wallet adopt {state.Account.Name} HASH' with --id if that paid an order, or else with --none"
+            );
         }
 
-        await (why is null ? ReviewAlarmAsync() : book.ChangeAsync(search => search with { Alarm = search.Alarm ?? why }));
-        return why is null ? null : new Refusal(RefusalCode.GridUnavailable, why);
+        if (refusal is null)
+            await ReviewAlarmAsync();
+        else
+            await external.ChangeAsync(search => search with { Alarm = search.Alarm ?? refusal.Detail });
+        return refusal;
     }
 
-    private async Task<Refusal?> LookAsync() =>
-        (await _look.GetAsync(async () => await finder.LookAsync() is { } unseen ? unseen : Nothing.Value)).Refusal;
+    private static Refusal PossiblyPaid(string? hash, string why) =>
+        new(RefusalCode.GridUnavailable, why) { Reason = new(ReasonKind.PossiblyPaid) { Transaction = hash } };
+
+    private Task<Refusal?> ReadChainAsync() =>
+        _chainRead.RunAsync(finder.ReadAccountAsync, Freshness.NoOlderThanUnderLoad(pollInterval, time), reuseIf: failure =>
+            failure is null
+        );
 
     private async Task<Refusal?> SearchAsync()
     {
         if (!Applies || !finder.IsDue)
             return null;
-        var search = UnderWay.Share(ref _search, BeginSearchAsync);
-        var left = Patience - time.GetElapsedTime(_searchBegan);
+        var search = _search.RunAsync(SearchUntilDoneAsync, Freshness.InFlight);
+        var left = SearchTimeout - time.GetElapsedTime(_searchBegan);
         if (left > TimeSpan.Zero && await search.EndsWithinAsync(left, time, CancellationToken.None))
             return await search;
         if (finder.OnlyWarns)
             return null;
         return new Refusal(
             RefusalCode.GridUnavailable,
-            $"the wallet is still reading what {ledger.Account.Address} has sent without it; repeat the call, "
+            $"the wallet is still reading what {state.Account.Address} has sent without it; repeat the call, "
                 + "or if none of that paid an order, open the account with --used-elsewhere"
-        );
+        )
+        {
+            Reason = ReasonKind.HistoryUnread,
+        };
     }
 
-    private async Task<Refusal?> BeginSearchAsync()
+    private async Task<Refusal?> SearchUntilDoneAsync()
     {
         _searchBegan = time.GetTimestamp();
         while (Applies && finder.IsDue)

@@ -1,35 +1,41 @@
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>
-/// Finds an account's strangers on its chain, and enters them in its <see cref="ExternalTransactions"/>. It goes by the count of nonces or the
-/// coins that the account has asked for anyway, so an order that meets no stranger costs no call.
+/// Searches the chain for an account's external transactions, and stores them in <see cref="ExternalTransactions"/>. It starts from the
+/// nonce or coins that drafting reads anyway, so an ordinary order costs no extra RPC call.
 /// </summary>
 internal interface IExternalTransactionFinder
 {
-    /// <summary>True where what the nodes last told calls for a search.</summary>
+    /// <summary>True if the nonce or coins that the nodes last reported suggest an unknown transaction.</summary>
     bool IsDue { get; }
 
-    /// <summary>True where the search only tries again what could not be read before, and held no order then.</summary>
+    /// <summary>True if the search only retries unreadable transactions that blocked no order, so orders need not wait.</summary>
     bool OnlyWarns => false;
 
-    /// <summary>Why all orders wait after the last search; null where they don't.</summary>
-    string? Blindness { get; }
+    /// <summary>Why an external transaction could not be read, which blocks all orders; null if there is none.</summary>
+    string? WhyUnreadable { get; }
 
-    /// <summary>Asks the nodes what a draft would.</summary>
-    Task<Refusal?> LookAsync();
+    /// <summary>Reads the account's nonce or coins from the blockchain nodes.</summary>
+    Task<Refusal?> ReadAccountAsync();
 
-    /// <summary>Reads what is due. Answers what kept it from that, where trying again may help.</summary>
+    /// <summary>Reads the suspected external transactions. Returns a failure that is worth a retry, or null.</summary>
     Task<Refusal?> SearchAsync();
 
-    /// <summary>Makes due what could not be read before.</summary>
+    /// <summary>Has the next search retry the transactions that could not be read.</summary>
     void Retry();
 
     /// <summary>A hash as payments spell it, from its 64 digits in lower case.</summary>
     string Spell(string digits) => digits;
 
-    /// <summary>Reads a transaction that a person names, where that can find one that a search can't.</summary>
+    /// <summary>Fetches a transaction by a hash that an operator gave, on chains where a search may miss it.</summary>
     Task<Refusal?> ReadAsync(string hash) => Task.FromResult<Refusal?>(null);
 
-    /// <summary>Refuses a stranger that a final block has ruled out since it was found.</summary>
+    /// <summary>Refuses an external transaction that a conflicting one in a final block has since ruled out.</summary>
     Task<Refusal?> CheckCanPayAsync(string hash) => Task.FromResult<Refusal?>(null);
+}
+
+/// <summary>An account whose chain can be searched for external transactions.</summary>
+internal interface ISearchableAccount : IChainAccount
+{
+    IExternalTransactionFinder OpenFinder(ExternalTransactions book, AccountPast past);
 }

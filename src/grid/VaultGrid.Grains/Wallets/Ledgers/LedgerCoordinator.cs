@@ -158,7 +158,7 @@ internal sealed class LedgerCoordinator(
             return replayFailure;
         DueSettlements? settlements = null;
         if (log.Exists && State.HasSettlementsDue(LedgerBacklog.SettlementsPerEntry))
-            settlements = await row.ReadEndsAsync();
+            settlements = await row.ReadDueSettlementsAsync();
         if (!await validator.MatchDatabaseAsync(entries, log.Replica))
             return LedgerRefusals.Stale;
         if (!log.Exists)

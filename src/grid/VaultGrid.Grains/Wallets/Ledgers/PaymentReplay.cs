@@ -62,7 +62,7 @@ internal sealed class PaymentReplay(IWalletStore store, AccountState state, ICha
 
     // If the ledger may have lost entries, only the activation that saw the signature knows that it was never logged.
     private bool IsSurelyUnlogged(Payment payment, string hash) =>
-        state.Unnoted.Contains(hash)
+        state.UnloggedHashes.Contains(hash)
         || (state.Account.ChainRule is not { IsDoubted: true } && state.Replica.State.LacksSignatureOf(payment));
 
     private void DropAndFreeId(Payment payment)

@@ -2,29 +2,29 @@ using VaultGrid.Chain;
 
 namespace VaultGrid.Grains.Wallets;
 
-/// <content>Sends again what the nodes have refused or forgotten: they forget when they restart, and when their pools are full.</content>
+/// <content>Rebroadcasts transactions that the nodes refused, or lost in a restart or from a full mempool.</content>
 internal sealed partial class PaymentSending
 {
     private const int PollsUntilResent = 10;
 
-    private Task? _resending;
+    private readonly SharedCall _resending = new();
 
-    /// <summary>Has that sent again which holds the account up. It waits for a poll interval at most.</summary>
+    /// <summary>Rebroadcasts the transactions that block the account. Waits for at most one poll interval.</summary>
     public async Task ResendAsync()
     {
-        var resending = UnderWay.Share(ref _resending, onChain is INonceAccount ? ResendInOrderAsync : ResendEachAsync);
+        var resending = _resending.RunAsync(onChain is INonceAccount ? ResendInOrderAsync : ResendEachAsync, Freshness.InFlight);
         if (await resending.EndsWithinAsync(pollInterval, time, CancellationToken.None))
             await resending;
     }
 
-    // The chain can take none before the first, so nodes that have the first are asked about no other that they once took.
+    // Nothing is mined before the lowest nonce. While nodes still have that transaction, later accepted ones are not resent.
     private async Task ResendInOrderAsync()
     {
         var (queue, next) = (Resendable(), ((INonceAccount)onChain).NextNonce);
         var isLost = false;
         for (var (at, taken) = (0, 0); at < queue.Count; )
         {
-            var some = queue.Skip(at).TakeWhile(IsWanted).Take(AtOnce(taken * Few)).ToList();
+            var some = queue.Skip(at).TakeWhile(IsWanted).Take(GroupSize(taken * Few)).ToList();
             at += Math.Max(1, some.Count);
             if (some.Count == 0)
             {
@@ -33,7 +33,7 @@ internal sealed partial class PaymentSending
                 continue;
             }
 
-            var answers = await OfferAsync(some);
+            var answers = await BroadcastAsync(some);
             await RecordAsync([.. some.Zip(answers)]);
             if (answers.Exists(answer => !answer.IsAccepted && answer.Verdict != SendVerdict.Spent))
                 return;
@@ -50,7 +50,7 @@ internal sealed partial class PaymentSending
         SendAnswer? silence = null;
         foreach (var payment in Resendable().Where(payment => IsDue(payment) || onChain.ParentHashes(payment).Any(accepted.Contains)))
         {
-            var answer = silence ?? await OfferAsync(payment);
+            var answer = silence ?? await BroadcastAsync(payment);
             if (answer.Verdict == SendVerdict.Unknown)
                 silence = answer;
             if (answer.IsAccepted)
@@ -61,22 +61,22 @@ internal sealed partial class PaymentSending
         await RecordAsync(offered);
     }
 
-    // What is in a block or replaced is forgotten here, so it is new again if the chain loses that block.
+    // The attempts for mined or replaced transactions are forgotten, so a transaction counts as new after a reorganisation.
     private List<Payment> Resendable()
     {
         var sendable = Sendable();
         var hashes = sendable.Select(HashOf).ToHashSet();
-        _noted.IntersectWith(hashes);
+        _logged.IntersectWith(hashes);
         foreach (var hash in _tried.Keys.Except(hashes).ToList())
             _tried.Remove(hash);
 
-        // One whose place was spent before its turn has no note. If the place becomes free again, it is new.
+        // A transaction whose nonce or coins were spent before its first broadcast is not in the ledger, and must not be resent.
         return sendable.FindAll(payment =>
             !IsUnsent(payment) && (payment.State != PaymentState.Unknown || _tried.ContainsKey(HashOf(payment)))
         );
     }
 
-    // What nodes keep refusing is offered less and less often.
+    // A transaction that nodes keep refusing is rebroadcast less and less often.
     private bool IsDue(Payment payment)
     {
         if (!_tried.TryGetValue(HashOf(payment), out var tried))

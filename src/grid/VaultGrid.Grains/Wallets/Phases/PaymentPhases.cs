@@ -42,6 +42,8 @@ internal static class PaymentPhases
     public static RequestId? RenumberedFrom(this Payment payment) =>
         payment is { Order: not null, Versions: [var first] } ? first.ApprovedIn : null;
 
+    public static bool HasTransaction(this Payment? payment, string hash) => payment?.Versions.Any(version => version.Hash == hash) is true;
+
     private static PaymentPhase PhaseWithCaller(Payment payment)
     {
         if (payment.GivesWay)

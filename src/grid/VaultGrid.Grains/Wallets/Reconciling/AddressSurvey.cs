@@ -1,3 +1,4 @@
+using VaultGrid.Chain;
 using VaultGrid.Crypto.Ethereum;
 
 namespace VaultGrid.Grains.Wallets;
@@ -78,18 +79,12 @@ internal sealed class AddressSurvey(WalletAccount account, IBalanceHistory histo
     }
 
     // A rescan credits by these balances, so two of three readings must agree.
-    private async Task<Outcome<UInt256>> SumAsync(string[] addresses, AssetUnit asset, CancellationToken cancellationToken)
-    {
-        var sums = new HashSet<UInt256>();
-        while (sums.Count < 3)
-        {
-            var read = await history.SumAsync(addresses, asset, Block, cancellationToken);
-            if (!read.Is(out var sum, out _) || !sums.Add(sum))
-                return read;
-        }
-
-        return new Refusal(RefusalCode.ChainDisputed, "the blockchain nodes give another balance each time");
-    }
+    private Task<Outcome<UInt256>> SumAsync(string[] addresses, AssetUnit asset, CancellationToken cancellationToken) =>
+        RepeatedReads.UntilTwoAgreeAsync(
+            () => history.SumAsync(addresses, asset, Block, cancellationToken),
+            maxReads: 3,
+            new Refusal(RefusalCode.ChainDisputed, "the blockchain nodes give another balance each time")
+        );
 
     // Null where the search must be repeated: the nodes have failed, or addresses that have more have filled the list.
     private async Task<int?> CountOvercreditedAsync(AssetUnit coin, CancellationToken cancellationToken)

@@ -102,10 +102,8 @@ internal sealed class Reconciler(
         var held = new List<Movement>();
         foreach (var state in new[] { ScreeningState.Waiting, ScreeningState.Blocked, ScreeningState.Frozen })
             held.AddRange(await deposits.ListScreenedAsync(account.Name, state, null, long.MaxValue, int.MaxValue, cancellationToken));
-        return held.Where(deposit => deposit.Block.Number <= through && !HasLeft(deposit))
+        return held.Where(deposit => deposit.Block.Number <= through && !FrozenFunds.IsSweptOutOf(account, deposit))
             .ToLookup(deposit => deposit.Asset.Contract, deposit => deposit.Amount);
-
-        bool HasLeft(Movement deposit) => deposit.Freeze is { IsSwept: true, SweptTo: { } payee } && payee != account.Address;
     }
 
     // A deposit may have been paid out before it was frozen.

@@ -3,49 +3,68 @@ using Orleans.Storage;
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>
-/// An account and its payments under way, as they were stored last. Changes follow each other, and the store takes one only from who knows
-/// the one before: of two activations one loses, reads anew and decides again. So no nonce and no coin is handed out twice. Used on the
-/// turns of one activation.
+/// An account's row and its unfinished payments, as last stored. Commits are serialised by a lock, and the database accepts each only on
+/// top of the version before. Of two activations one therefore loses, reloads and decides again, so no nonce or coin is handed out twice.
+/// Not thread-safe: only the turns of one grain activation use an instance.
 /// </summary>
 internal sealed partial class AccountState(IWalletStore store, WalletAccount account, TimeProvider time, ILogger logger)
 {
     public const int UnlistedMoveEventId = 7107;
 
-    private const int Tries = 8;
-
-    // How long an account with nothing under way goes on watching its newest final block. Later, its next command looks.
-    private static readonly TimeSpan WatchTime = TimeSpan.FromDays(1);
+    private const int MaxCommitAttempts = 8;
 
     private readonly GrainLock _lock = new();
     private readonly IdLookups _lookups = new(store, account.Name);
+    private readonly SharedCall<bool> _versionCheck = new();
     private PaymentsUnderWay _underWay = new([]);
-    private SingleFlight<bool>? _checking;
     private Task<WalletAccount?>? _committing;
     private bool _isCurrent;
 
     public WalletAccount Account { get; private set; } = account;
 
-    /// <summary>In no order, and without the payouts that another carries.</summary>
+    /// <summary>This activation's copy of the replicated log. Every commit stores the copy, and every reload replaces it.</summary>
+    public LedgerReplica Replica { get; private set; } = new(account.Ledger ?? new());
+
+    /// <summary>Rises with each reload or replay of the account. A decision from an earlier generation may be stale.</summary>
+    public long Generation { get; private set; }
+
+    /// <summary>The hashes of payments' first transactions that were signed since the last reload, and are not in the ledger yet.</summary>
+    public HashSet<string> UnloggedHashes { get; } = [];
+
+    /// <summary>The unfinished payments, in no order. Of batch payouts that share a transaction, only the first is listed.</summary>
     public IReadOnlyCollection<Payment> UnderWay => _underWay.All;
 
-    /// <summary>Those of them that are in no block.</summary>
+    /// <summary>The unfinished payments that are not mined.</summary>
     public IReadOnlyCollection<Payment> Open => _underWay.Open;
 
-    /// <summary>How many more payments the account takes now.</summary>
+    /// <summary>How many more payments the account accepts now.</summary>
     public int Room => Math.Max(0, Math.Min(WalletLimits.Open - Open.Count, WalletLimits.UnderWay - _underWay.ById.Count));
 
     public bool HasUnderWay => _underWay.ById.Count > 0;
 
     public SiblingAccounts Siblings => field ??= new SiblingAccounts(store, this);
 
-    /// <summary>The payments whose nonces or coins an order of this caller must leave alone.</summary>
+    private GroupCommit Groups => field ??= new(_lock, CommitGroupAsync, id => FindUnderWay(id)?.Batch?.Carrier is not null);
+
+    /// <summary>False once the replica was replaced by a reload, or a failed commit has made it doubtful.</summary>
+    public bool Has(LedgerReplica replica) => _isCurrent && Replica == replica;
+
+    public bool IsUnderWay(Payment payment) => _underWay.ById.ContainsKey(payment.Id);
+
+    public Payment? FindUnderWay(string id) => _underWay.ById.GetValueOrDefault(id);
+
+    /// <summary>A payment together with the batch payouts that share its transaction.</summary>
+    public IEnumerable<Payment> WithPayouts(Payment payment) =>
+        payment.Batch?.Carrier is null ? [payment] : _underWay.ById.Values.Where(payout => payout.Batch == payment.Batch);
+
+    /// <summary>The payments whose nonces or coins an order of this caller must not use.</summary>
     public IEnumerable<Payment> Holding(string? caller = null) => UnderWay.Concat(Siblings.Holding(caller));
 
-    /// <summary>The same, of those that have this nonce or a higher one.</summary>
+    /// <summary>The payments that have reserved this nonce or a higher one against an order of this caller.</summary>
     public IEnumerable<Payment> HoldingFrom(ulong nonce, string? caller = null) =>
         _underWay.From(nonce).Concat(Siblings.Holding(caller)).Where(payment => payment.Nonce >= nonce);
 
-    /// <summary>Reads what another activation has stored.</summary>
+    /// <summary>Reloads the account if the database has another version.</summary>
     public Task RefreshAsync() =>
         _lock.TakeAsync(async () =>
         {
@@ -54,42 +73,71 @@ internal sealed partial class AccountState(IWalletStore store, WalletAccount acc
             return true;
         });
 
-    /// <summary>The same without queueing behind commits, where the database has the row that this activation knows.</summary>
-    public async Task CheckAsync()
+    /// <summary>Like <see cref="RefreshAsync"/>, but waits for the lock only if the stored version differs.</summary>
+    public async Task EnsureCurrentAsync()
     {
-        if (!await (_checking ??= new(IsStoredAsync)).AskAsync() || !_isCurrent)
+        var isStored = await _versionCheck.RunAsync(IsVersionStoredAsync, Freshness.StartedAfterNow);
+        if (!isStored || !_isCurrent)
             await RefreshAsync();
     }
 
-    /// <summary>A payment, ended or not.</summary>
+    /// <summary>Finds a payment, finished or not.</summary>
     public async ValueTask<Payment?> FindAsync(string id) =>
-        _isCurrent && _underWay.ById.TryGetValue(id, out var known)
-            ? known
-            : await store.FindPaymentAsync(Account.Name, id, CancellationToken.None);
+        _isCurrent && FindUnderWay(id) is { } known ? known : await store.FindPaymentAsync(Account.Name, id, CancellationToken.None);
 
-    /// <summary>The same, for an order that may go on to <see cref="AddAsync"/>.</summary>
+    /// <summary>Finds the payment of an order's id, and remembers a miss so that <see cref="AddAsync"/> needs no second query.</summary>
     public async ValueTask<Payment?> FindOrderedAsync(string id)
     {
-        var found = _isCurrent && _underWay.ById.TryGetValue(id, out var known) ? known : await _lookups.AskAsync(id);
+        var found = _isCurrent && FindUnderWay(id) is { } known ? known : await _lookups.AskAsync(id);
         return found?.Id == id ? found : null;
     }
 
-    /// <summary>A payment that the running command has seen before.</summary>
+    /// <summary>Finds a payment by its id, ignoring letter case.</summary>
+    public async ValueTask<Payment?> FindInAnyCaseAsync(string id) =>
+        FindUnderWay(id) ?? await store.FindPaymentInAnyCaseAsync(Account.Name, id, CancellationToken.None);
+
+    /// <summary>Rereads a payment that the running command has already found.</summary>
     public async ValueTask<Payment> GetAsync(string id) => (await FindAsync(id)).StillStored();
 
-    /// <summary>Payments below a number, ended or not, newest first.</summary>
+    /// <summary>Lists the payments below a sequence number, finished or not, newest first.</summary>
     public Task<IReadOnlyList<Payment>> ListAsync(long below, int limit) =>
         store.ListPaymentsAsync(Account.Name, below, limit, CancellationToken.None);
 
-    /// <summary>The payments that have ended in this block or a later one.</summary>
+    /// <summary>Lists the finished payments that were mined in this block or a later one.</summary>
     public Task<IReadOnlyList<Payment>> ListEndedFromAsync(ulong block) =>
         store.ListEndedFromAsync(Account.Name, block, CancellationToken.None);
 
-    /// <summary>
-    /// Adds a payment, which is made of the ledger as it is under the lock; where its id is taken, answers the one that has it.
-    /// </summary>
-    public Task<Outcome<Payment>> AddAsync(string id, Func<Outcome<Payment>> make) =>
-        DecideInGroupAsync<Outcome<Payment>>(
+    /// <summary>Finds dropped payments, and skips each whose id has been ordered again.</summary>
+    public async Task<List<Payment>> FindDroppedAsync(IEnumerable<UntoldDrop> drops)
+    {
+        var found = new List<Payment>();
+        foreach (var drop in drops)
+        {
+            if (await FindAsync(drop.Id) is { State: PaymentState.Dropped } payment && payment.Number == drop.Number)
+                found.Add(payment);
+        }
+
+        return found;
+    }
+
+    /// <summary>Reads the settlements that the ledger lacks. Takes the lock, since the replica lists each before it is stored.</summary>
+    public Task<DueSettlements> ReadDueSettlementsAsync() =>
+        _lock.TakeAsync(async () =>
+        {
+            var numbers = Replica.State.NextSettlements().ToImmutableArray();
+            var payments = new List<Payment>();
+            foreach (var run in numbers)
+                payments.AddRange((await ListAsync((long)run.Last + 1, (int)(run.Last - run.First + 1))).Reverse());
+            var entries = payments
+                .Select(payment => payment.WithoutBytes())
+                .Chunk(LedgerBacklog.SettlementsPerEntry)
+                .Select(some => new EndsNote { Account = Account.Name, Payments = [.. some] });
+            return new DueSettlements([.. entries], numbers, Replica.State.Corrections);
+        });
+
+    /// <summary>Builds a payment under the lock and stores it. If the id is taken, returns the existing payment instead.</summary>
+    public Task<Outcome<Payment>> AddAsync(string id, Func<Outcome<Payment>> build) =>
+        Groups.EnqueueAsync<Outcome<Payment>>(
             [id],
             () => _lookups.RecallAsync(id),
             known =>
@@ -98,25 +146,26 @@ internal sealed partial class AccountState(IWalletStore store, WalletAccount acc
                     return (WalletNames.Twin(id, known.Id), []);
                 if (known is { FreesId: false })
                     return (known, []);
-                return make().Is(out var payment, out var refusal) ? (payment, [payment]) : (refusal, []);
+                return build().Is(out var payment, out var refusal) ? (payment, [payment]) : (refusal, []);
             }
         );
 
-    /// <summary>Gives an id the payment that is made of what it has under the lock, ended or not.</summary>
-    public Task<Outcome<Payment>> AdoptAsync(string id, Func<Payment?, Outcome<Payment>> make) =>
-        DecideAsync<Outcome<Payment>>(async () =>
+    /// <summary>Inserts or replaces the payment of an id, even a finished one. The new payment is built under the lock.</summary>
+    public Task<Outcome<Payment>> UpsertAsync(string id, Func<Payment?, Outcome<Payment>> build) =>
+        TransactAsync<Outcome<Payment>>(async () =>
         {
             var known = await store.FindPaymentInAnyCaseAsync(Account.Name, id, CancellationToken.None);
             if (known is not null && known.Id != id)
-                return (WalletNames.Twin(id, known.Id), []);
-            return make(known).Then<Payment>(made => Stamped(made)).Is(out var payment, out var refusal)
-                ? (payment, [payment])
-                : (refusal, []);
+                return (WalletNames.Twin(id, known.Id), null);
+            if (!build(known).Is(out var built, out var refusal))
+                return (refusal, null);
+            var payment = CommitRules.Stamped(built, time);
+            return (payment, ChangeOf([payment]));
         });
 
-    /// <summary>Changes a payment as it is under the lock, unless it has ended.</summary>
+    /// <summary>Applies a change to the current version of a payment, unless the payment has finished.</summary>
     public Task<Payment> ChangeAsync(string id, Func<Payment, Payment> change) =>
-        DecideInGroupAsync<Payment>(
+        Groups.EnqueueAsync<Payment>(
             [id],
             () => FindAsync(id),
             found =>
@@ -125,12 +174,12 @@ internal sealed partial class AccountState(IWalletStore store, WalletAccount acc
                 var changed = before.UnlessEnded(change);
                 if (changed == before)
                     return (before, []);
-                var after = Moved(before, changed);
+                var after = Transition(before, changed);
                 return (after, [after]);
             }
         );
 
-    /// <summary>Changes several in one commit. One that has changed since it was looked at is left for the next look.</summary>
+    /// <summary>Compares and swaps several payments in one commit. A payment that has changed since it was read is skipped.</summary>
     public Task ChangeAsync(IReadOnlyList<(Payment Before, Payment After)> changes) =>
         ChangeAsync([
             .. changes
@@ -141,125 +190,124 @@ internal sealed partial class AccountState(IWalletStore store, WalletAccount acc
                 ),
         ]);
 
-    /// <summary>Changes several in one commit, each as it is under the lock, unless it has ended.</summary>
+    /// <summary>Applies changes to the current versions of several unfinished payments, in one commit.</summary>
     public Task ChangeAsync(IReadOnlyList<(string Id, Func<Payment, Payment> Change)> changes) =>
-        DecideInGroupAsync(changes.Select(change => change.Id), () =>
+        Groups.EnqueueAsync(changes.Select(change => change.Id), () =>
         {
             var changed =
                 from change in changes
-                let before = _underWay.ById.GetValueOrDefault(change.Id)
+                let before = FindUnderWay(change.Id)
                 where before is not null
                 let after = change.Change(before)
                 where after != before
-                select Moved(before, after);
+                select Transition(before, after);
             return [.. changed];
         });
 
-    /// <summary>Changes the account alone, as it is under the lock.</summary>
+    /// <summary>Applies a change to the current version of the account's row.</summary>
     public Task ChangeAccountAsync(Func<WalletAccount, WalletAccount> change) =>
-        CommitLockedAsync(() => Task.FromResult<(bool, WalletAccount, Payment[])>((true, change(Account), [])));
+        TransactAsync(() => Task.FromResult<(bool, AccountChange?)>((true, new(change(Account), []))));
 
-    /// <summary>Takes back the ends of payments whose final blocks are lost, and raises the alarm.</summary>
-    /// <param name="lost">The payments, as they had ended.</param>
-    /// <param name="examined">The account's final block when the search began. Where it has another by now, nothing is done.</param>
-    /// <param name="kept">The newest final block with one of its payments that the chain still has.</param>
-    /// <param name="keptNonces">
-    /// The nonce after its last payment that is kept. Those between that and the lost ones were used elsewhere, and may be free again.
-    /// </param>
-    /// <param name="alarm">What people are told.</param>
-    /// <returns>False where nothing was done.</returns>
-    public Task<bool> ReopenAsync(IReadOnlyList<Payment> lost, ChainBlock? examined, ChainBlock? kept, ulong keptNonces, string alarm) =>
-        CommitLockedAsync<bool>(async () =>
-        {
-            if (Account.FinalBlock != examined)
-                return (false, Account, []);
-            foreach (var payment in lost)
-            {
-                if (await FindAsync(payment.Id) is not { } stored || !stored.HasEnded() || stored.Receipt != payment.Receipt)
-                    return (false, Account, []);
-            }
+    /// <summary>Stores only the replica of the log. Returns false if that replica is outdated.</summary>
+    public Task<bool> SaveAsync(LedgerReplica replica) =>
+        _lock.TakeAsync(() => Has(replica) ? TryCommitAsync(new(Account, [])) : Task.FromResult(false));
 
-            var nonces = Math.Min(keptNonces, lost.Min(payment => payment.Nonce) ?? 0);
-            var account = Account with { FinalBlock = kept, FinalNonces = nonces, Alarm = alarm };
-            return (true, account, [.. lost.Select(payment => Moved(payment, payment.Reopened(time.GetUtcNow())))]);
-        });
+    /// <summary>Decides on a change under the lock and commits it. After a version conflict, reloads and decides again.</summary>
+    public Task<T> TransactAsync<T>(Func<Task<(T Answer, AccountChange? Change)>> decide) =>
+        _lock.TakeAsync(() => CommitWithRetriesAsync(decide));
 
-    // An unlisted move is stored like any other: it may record a signature or a block, which no refusal would undo.
-    private Payment Moved(Payment before, Payment after, bool isRecovery = false)
+    /// <summary>Runs a replay of ledger entries under the lock. A replay gets one attempt to commit.</summary>
+    public Task<T> ReplayAsync<T>(Func<ReplayAccess, Task<T>> replay) => _lock.TakeAsync(() => replay(new(this)));
+
+    /// <summary>Tells the running commands that their decisions may be stale.</summary>
+    public void AdvanceGeneration() => Generation++;
+
+    /// <summary>The commit that stores these payments, with the account's counters brought up to date.</summary>
+    public AccountChange ChangeOf(IReadOnlyList<Payment> payments) =>
+        new(payments.Aggregate(Account, (next, payment) => CommitRules.AccountAfter(next, payment, time)), payments);
+
+    /// <summary>
+    /// Timestamps a changed payment. A transition that the table of phases lacks is logged but still stored: it may record a signature or
+    /// a block, which no refusal would undo.
+    /// </summary>
+    public Payment Transition(Payment before, Payment after, bool isRecovery = false)
     {
         if (!PaymentMoves.IsListed(before.Phase(), after.Phase(), isRecovery))
             LogUnlistedMove(logger, after.Id, after.Account, before.Phase(), after.Phase());
-        return Stamped(after);
+        return CommitRules.Stamped(after, time);
     }
 
-    // What is in a block keeps its bytes: they are sent again if the chain loses that block.
-    private Payment Stamped(Payment payment) =>
-        (payment.State == PaymentState.Dropped ? payment.WithoutBytes() : payment) with
-        {
-            Changed = time.GetUtcNow().NotBefore(payment.Changed),
-            Hindrance = payment.HasEnded() ? null : payment.Hindrance,
-        };
+    private Task CommitGroupAsync(Func<Task<IEnumerable<Func<Payment[]>>>> readGroup) =>
+        CommitWithRetriesAsync<bool>(async () => (true, DryRun(await readGroup())));
 
-    private Task<T> DecideAsync<T>(Func<Task<(T Answer, Payment[] Changed)>> decide) =>
-        CommitLockedAsync<T>(async () =>
-        {
-            var (answer, changed) = await decide();
-            return (answer, changed.Aggregate(Account, With), changed);
-        });
-
-    private WalletAccount With(WalletAccount account, Payment changed)
+    // Each decision sees the earlier ones. All are rolled back within the same turn, so no other call reads uncommitted state.
+    private AccountChange DryRun(IEnumerable<Func<Payment[]>> decisions)
     {
-        account = account with { Payments = Math.Max(account.Payments, changed.Number) };
-        if (!changed.HasEnded() || changed.Receipt is not { } receipt)
-            return account;
-        if (changed.Nonce is not null && account.ChainRule is not { UsedElsewhere: true })
-            account = account.Examining(NonceRuns.Of(changed));
-        return account with
+        var stored = Account;
+        var changes = new List<(Payment? Before, Payment After)>();
+        try
         {
-            FinalNonces = Math.Max(account.FinalNonces, changed.Nonce + 1 ?? 0),
-            FinalBlock = account.FinalBlock?.Number > receipt.BlockNumber ? account.FinalBlock : receipt.Block(),
+            foreach (var payment in decisions.SelectMany(decide => decide()))
+            {
+                changes.Add((FindUnderWay(payment.Id), payment));
+                _underWay.Put(payment);
+                Account = CommitRules.AccountAfter(Account, payment, time);
+            }
 
-            // Deposit addresses are too many to poll for each, and their chain's watcher notices a lost final block.
-            WatchedUntil = account.Parent is null ? time.GetUtcNow() + WatchTime : null,
-        };
+            return new(Account, [.. changes.Select(change => change.After)]);
+        }
+        finally
+        {
+            Account = stored;
+            foreach (var (before, after) in Enumerable.Reverse(changes))
+            {
+                if (before is null)
+                    _underWay.Remove(after.Id);
+                else
+                    _underWay.Put(before);
+            }
+        }
     }
 
-    private Task<T> CommitLockedAsync<T>(Func<Task<(T Answer, WalletAccount Account, Payment[] Changed)>> decide) =>
-        _lock.TakeAsync(() => CommitDecidedAsync(decide));
-
-    private async Task<T> CommitDecidedAsync<T>(Func<Task<(T Answer, WalletAccount Account, Payment[] Changed)>> decide)
+    private async Task<T> CommitWithRetriesAsync<T>(Func<Task<(T Answer, AccountChange? Change)>> decide)
     {
-        for (var tried = 0; tried < Tries; tried++)
+        for (var attempt = 0; attempt < MaxCommitAttempts; attempt++)
         {
             await LoadAsync();
-            var (answer, next, changed) = await decide();
-            if ((changed.Length == 0 && next == Account) || await CommitAsync(new(next, changed)))
+            var (answer, change) = await decide();
+            if (change is null || (change.Payments.Count == 0 && change.Account == Account))
+                return answer;
+            var isCommitted = await TryCommitAsync(change);
+            if (isCommitted)
                 return answer;
         }
 
         throw new InconsistentStateException($"Another activation keeps changing the account '{Account.Name}'.");
     }
 
-    private async Task<bool> CommitAsync(AccountChange change)
+    private async Task<bool> TryCommitAsync(AccountChange change)
     {
-        var changed = WithCarried([.. change.Payments]);
+        var changed = CommitRules.WithSharingPayouts([.. change.Payments], _underWay.ById.Values);
         var now = time.GetUtcNow();
-        var told = await FindUntoldAsync(Account.Untold.Except(change.Account.Untold));
-        var isUntold = changed.ToLookup(payment => payment.IsDroppedOrder() && !change.Noted.Contains(payment.Id));
-        var next = WithUntold(change.Account, changed, isUntold[true]) with
+
+        // A dropped payment's event is deferred until the ledger has the drop, since a backend may refund on that event.
+        var published = await FindDroppedAsync(Account.Untold.Except(change.Account.Untold));
+        var isDeferred = changed.ToLookup(payment => payment.IsDroppedOrder() && !change.Noted.Contains(payment.Id));
+        var next = CommitRules.WithDeferredDrops(change.Account, changed, isDeferred[true]) with
         {
             EventVersion = Math.Max(Account.EventVersion + 1, now.ToUnixTimeMilliseconds()),
         };
-        change = WithDraft(change with { Account = next, Payments = changed });
-        var events = WalletEvents.Of(Account, change.Account, _underWay.ById, [.. isUntold[false], .. told], now);
+        change = WithReplica(change with { Account = next, Payments = changed });
+        var events = WalletEvents.Of(Account, change.Account, _underWay.ById, [.. isDeferred[false], .. published], now);
         WalletAccount? stored = null;
         try
         {
-            stored = await (_committing = store.CommitAsync(change with { Events = events }));
+            _committing = store.CommitAsync(change with { Events = events });
+            stored = await _committing;
         }
         finally
         {
-            // After a fault, too: perhaps the answer was lost, not the write.
+            // An exception also forces a reload: the write may have succeeded, and only its answer been lost.
             _isCurrent = stored is not null;
             _committing = null;
         }
@@ -267,7 +315,7 @@ internal sealed partial class AccountState(IWalletStore store, WalletAccount acc
         if (stored is null)
             return false;
         Account = stored;
-        Replica.MarkSaved(change.Notes.Select(note => note.Place));
+        Replica.MarkSaved(change.Notes.Select(entry => entry.Place));
         foreach (var payment in changed)
         {
             TrackSignature(payment);
@@ -278,7 +326,33 @@ internal sealed partial class AccountState(IWalletStore store, WalletAccount acc
         return true;
     }
 
-    private async Task<bool> IsStoredAsync()
+    private AccountChange WithReplica(AccountChange change)
+    {
+        if (Account.Parent is not null)
+            return change;
+        Replica.TrackPayments(change.Payments, change.Noted, _underWay.ById);
+        var hasNewKey = change.Account.Key != Account.Key;
+        if (hasNewKey)
+            Replica.BeginKeyMove();
+        return change with
+        {
+            Account = change.Account with { Ledger = Replica.State },
+            Notes = [.. Replica.Unsaved.Values.Select(entry => new StoredNote(Account.Name, entry.Place, entry.Bytes))],
+            Place = hasNewKey ? change.Account.Place() : null,
+        };
+    }
+
+    private void TrackSignature(Payment next)
+    {
+        if (next.Versions[0].Hash is not { } hash)
+            return;
+        if (next.State != PaymentState.AwaitsNode)
+            UnloggedHashes.Remove(hash);
+        else if (FindUnderWay(next.Id) is { State: PaymentState.AwaitsSignature })
+            UnloggedHashes.Add(hash);
+    }
+
+    private async Task<bool> IsVersionStoredAsync()
     {
         var known = Account.Version;
         var stored = await store.FindVersionAsync(Account.Name, CancellationToken.None);
@@ -287,12 +361,12 @@ internal sealed partial class AccountState(IWalletStore store, WalletAccount acc
         if (_committing is not { } own)
             return false;
 
-        // The database shows a commit before its answer has come.
+        // The database may show this activation's own commit before acknowledging it.
         await Task.WhenAny(own);
         return own.IsCompletedSuccessfully && await own is { } written && written.Version == stored;
     }
 
-    // The account first: where its payments are newer than it, the next commit fails.
+    // The row is read before the payments: if a commit comes in between, the row's old version makes the next commit fail.
     private async Task LoadAsync()
     {
         if (_isCurrent)
@@ -301,9 +375,9 @@ internal sealed partial class AccountState(IWalletStore store, WalletAccount acc
         var payments = await store.ListUnderWayAsync(Account.Name, CancellationToken.None);
         Account = stored;
         Replica = new LedgerReplica(stored.Ledger ?? new());
-        Unnoted.Clear();
+        UnloggedHashes.Clear();
         _lookups.Clear();
-        Generation++;
+        AdvanceGeneration();
         _underWay = new PaymentsUnderWay(payments);
         _isCurrent = true;
     }
@@ -314,4 +388,12 @@ internal sealed partial class AccountState(IWalletStore store, WalletAccount acc
         Message = "Payment {Payment} of account {Account} makes an unlisted move from {From} to {To}; it goes on, but report this as a bug"
     )]
     private static partial void LogUnlistedMove(ILogger logger, string payment, string account, PaymentPhase from, PaymentPhase to);
+
+    /// <summary>The operations that a replay may use while it holds the account's lock.</summary>
+    internal sealed class ReplayAccess(AccountState state)
+    {
+        public Task LoadAsync() => state.LoadAsync();
+
+        public Task<bool> TryCommitAsync(AccountChange change) => state.TryCommitAsync(change);
+    }
 }

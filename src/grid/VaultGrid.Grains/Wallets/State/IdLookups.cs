@@ -6,24 +6,24 @@ namespace VaultGrid.Grains.Wallets;
 /// </summary>
 internal sealed class IdLookups(IWalletStore store, string account)
 {
-    private readonly Dictionary<string, Task<Payment?>> _asked = new(WalletNames.Same);
+    // Bounded, because refused and repeated orders never remove their lookups.
+    private readonly RecentlyUsed<string, Task<Payment?>> _asked = new(2 * WalletLimits.Open, WalletNames.Same);
 
     /// <summary>Asks the database for the payment that has an id, in any case.</summary>
     public Task<Payment?> AskAsync(string id)
     {
-        // Refused and repeated orders leave theirs behind.
-        if (_asked.Count >= WalletLimits.Open)
-            Clear();
-        return _asked[id] = store.FindPaymentInAnyCaseAsync(account, id, CancellationToken.None);
+        var lookup = store.FindPaymentInAnyCaseAsync(account, id, CancellationToken.None);
+        _asked.Set(id, lookup);
+        return lookup;
     }
 
     /// <summary>The same, unless the id is known to be free.</summary>
     public async ValueTask<Payment?> RecallAsync(string id) =>
-        _asked.Remove(id, out var asked) && asked.IsCompletedSuccessfully && await asked is null
+        _asked.TryRemove(id, out var asked) && asked.IsCompletedSuccessfully && await asked is null
             ? null
             : await store.FindPaymentInAnyCaseAsync(account, id, CancellationToken.None);
 
-    public void Forget(string id) => _asked.Remove(id);
+    public void Forget(string id) => _asked.TryRemove(id, out _);
 
     public void Clear() => _asked.Clear();
 }

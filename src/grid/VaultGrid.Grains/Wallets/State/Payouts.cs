@@ -13,9 +13,6 @@ internal static class Payouts
     public static bool IsBlamedBy(this Payment payout, Screening? screening) =>
         screening?.Refuser()?.Reason.Contains(payout.To, StringComparison.OrdinalIgnoreCase) is true;
 
-    /// <summary>A refusal that names the payout at fault.</summary>
-    public static Refusal Of(this Refusal refusal, string payout) => refusal with { Detail = $"payout '{payout}': {refusal.Detail}" };
-
     public static Refusal NoBatch(string account, string id) =>
         new(RefusalCode.ResourceUnknown, $"the account '{account}' has no batch '{id}'");
 

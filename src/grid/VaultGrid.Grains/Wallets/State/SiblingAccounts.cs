@@ -4,10 +4,10 @@ namespace VaultGrid.Grains.Wallets;
 /// The other accounts of an account's address. They can't be refused, since anybody can claim an address as their own and would keep its
 /// holder out. So they share its nonces, coins and transactions, as far as each has shown that it has the key.
 /// </summary>
-internal sealed class SiblingAccounts(IWalletStore store, AccountState ledger)
+internal sealed class SiblingAccounts(IWalletStore store, AccountState state)
 {
     private List<Sibling> _siblings = [];
-    private SingleFlight<bool>? _reading;
+    private readonly SharedCall<bool> _reading = new();
 
     public bool Exist => _siblings.Count > 0;
 
@@ -21,7 +21,7 @@ internal sealed class SiblingAccounts(IWalletStore store, AccountState ledger)
         || underWay.Any(payment => payment.LastSigned() is not null);
 
     /// <summary>Reads them anew.</summary>
-    public Task RefreshAsync() => (_reading ??= new(ReadAsync)).AskAsync();
+    public Task RefreshAsync() => _reading.RunAsync(ReadAsync, Freshness.StartedAfterNow);
 
     /// <summary>
     /// Their payments that this account must leave room for: those of its own callers, and where both sides have shown the key, all.
@@ -31,8 +31,8 @@ internal sealed class SiblingAccounts(IWalletStore store, AccountState ledger)
     {
         if (!Exist)
             return [];
-        var callers = ledger.UnderWay.Select(payment => payment.Caller).Append(caller).ToHashSet();
-        var hasKey = HasShownKey(ledger.Account, ledger.UnderWay);
+        var callers = state.UnderWay.Select(payment => payment.Caller).Append(caller).ToHashSet();
+        var hasKey = HasShownKey(state.Account, state.UnderWay);
         return _siblings.SelectMany(sibling =>
             sibling.UnderWay.Where(payment =>
                 callers.Contains(payment.Caller) || (hasKey && (sibling.Account.Key is not null || payment.LastSigned() is not null))
@@ -50,7 +50,7 @@ internal sealed class SiblingAccounts(IWalletStore store, AccountState ledger)
         {
             return new Refusal(
                 RefusalCode.WalletConflict,
-                $"another account of {ledger.Account.Address} has a signed payment with nonce {payment.Nonce}: "
+                $"another account of {state.Account.Address} has a signed payment with nonce {payment.Nonce}: "
                     + "destroy this transaction, cancel the payment, and order it anew once that one is in a block"
             );
         }
@@ -59,7 +59,7 @@ internal sealed class SiblingAccounts(IWalletStore store, AccountState ledger)
             ? null
             : new Refusal(
                 RefusalCode.WalletConflict,
-                $"this very transaction is a payment of another account of {ledger.Account.Address}, and the chain pays it once: "
+                $"this very transaction is a payment of another account of {state.Account.Address}, and the chain pays it once: "
                     + "cancel this payment, and order it anew if a second one is due"
             );
     }
@@ -77,13 +77,13 @@ internal sealed class SiblingAccounts(IWalletStore store, AccountState ledger)
                 return false;
         }
 
-        return !Exist || await store.ClaimAsync(ledger.Account, hash);
+        return !Exist || await store.ClaimAsync(state.Account, hash);
     }
 
     private async Task<bool> ReadAsync()
     {
         var siblings = new List<Sibling>();
-        foreach (var account in await store.ListSiblingsAsync(ledger.Account, CancellationToken.None))
+        foreach (var account in await store.ListSiblingsAsync(state.Account, CancellationToken.None))
         {
             siblings.Add(
                 _siblings.FirstOrDefault(known => (known.Account.Name, known.Account.Version) == (account.Name, account.Version))

@@ -29,3 +29,9 @@ internal sealed record SweepCandidate(string Place, IReadOnlyList<Movement> Depo
 
 /// <summary>What sweeps read and write.</summary>
 internal sealed record SweepStores(IWalletStore Wallet, ISweepStore Sweeps, IDepositStore Deposits);
+
+/// <summary>Opens a chain's way of sweeping deposits. Every <see cref="ChainLink"/> implements it.</summary>
+internal interface ISweepFactory
+{
+    ISweepChain OpenSweeps(SweepTerms terms, SweepPayments payments, SweepStores stores, TimeProvider time);
+}

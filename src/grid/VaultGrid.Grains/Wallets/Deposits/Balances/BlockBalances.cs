@@ -44,12 +44,12 @@ internal sealed class BlockBalances(IBalanceHistory history, BlockActivity block
     }
 
     /// <summary>An address's coin after any block, where two readings agree.</summary>
-    public async Task<Outcome<UInt256>> AfterAsync(string address, ChainBlock end, CancellationToken cancellationToken)
+    public Task<Outcome<UInt256>> AfterAsync(string address, ChainBlock end, CancellationToken cancellationToken)
     {
-        if (!(await history.BalancesAsync([address], end, cancellationToken)).Is(out var first, out var refusal))
-            return refusal;
-        var again = await history.BalancesAsync([address], end, cancellationToken);
-        return again.Then<UInt256>(second => first[0] == second[0] ? first[0] : Wavers(address));
+        return RepeatedReads.UntilTwoAgreeAsync(ReadBalanceAsync, maxReads: 2, Wavers(address));
+
+        async Task<Outcome<UInt256>> ReadBalanceAsync() =>
+            (await history.BalancesAsync([address], end, cancellationToken)).Then<UInt256>(balances => balances[0]);
     }
 
     private static Refusal Wavers(string address) =>

@@ -1,3 +1,4 @@
+using VaultGrid.Chain;
 using VaultGrid.Crypto.Ethereum;
 
 namespace VaultGrid.Grains.Wallets;
@@ -5,9 +6,6 @@ namespace VaultGrid.Grains.Wallets;
 /// <summary>Reads the balance behind a deposit again before that is final. A node can be wrong for a while.</summary>
 internal sealed class FinalBalanceCheck(IBalanceHistory history, AddressBooks books, ChainWatchState watch)
 {
-    // One wrong answer takes no deposit back, and one error doesn't weaken the check.
-    private const int Readings = 2;
-
     /// <summary>Those of the due movements whose balances don't hold. Refused while the nodes give no answer.</summary>
     public async Task<Outcome<List<Movement>>> UnconfirmedAsync(IEnumerable<Movement> due, CancellationToken cancellationToken)
     {
@@ -25,22 +23,20 @@ internal sealed class FinalBalanceCheck(IBalanceHistory history, AddressBooks bo
 
     private async Task<Outcome<bool>> HoldsAsync(Movement deposit, CancellationToken cancellationToken)
     {
-        var errors = new List<Refusal>();
-        for (var reading = 0; reading < Readings; reading++)
-        {
-            if (!(await BalanceAfterAsync(deposit, cancellationToken)).Is(out var balance, out var error))
-                errors.Add(error);
-            else if (balance == deposit.BalanceAfter)
-                return true;
-        }
+        var reads = await RepeatedReads.TwiceUnlessExpectedAsync(() => BalanceAfterAsync(deposit, cancellationToken), IsExpected);
+        if (reads[^1].Is(out var last, out _) && IsExpected(last))
+            return true;
 
+        // Only two unexpected balances revoke the deposit, and only two errors allow the weaker check at the tip.
+        var errors = reads.Select(read => read.Refusal).OfType<Refusal>().ToList();
         if (errors.Count == 0)
             return false;
-        if (errors.Count < Readings)
+        if (errors.Count < reads.Count)
             return errors[0];
-        return await TipCoversAsync(deposit, cancellationToken) is { Refusal: null, Value: true }
-            ? true
-            : await TipCoversAsync(deposit, cancellationToken);
+        var atTip = await RepeatedReads.TwiceUnlessExpectedAsync(() => TipCoversAsync(deposit, cancellationToken), covers => covers);
+        return atTip[^1];
+
+        bool IsExpected(UInt256 balance) => balance == deposit.BalanceAfter;
     }
 
     // Its state may be gone for good, so the tip's must cover the books. Where those may lack a sweep, the first two readings stand.

@@ -17,7 +17,7 @@ public static class HeldPlaces
     {
         ArgumentNullException.ThrowIfNull(deposit);
         if (kind == HoldKind.Moved)
-            return deposit.Freeze?.SweptTo ?? Own(deposit.Account);
+            return FrozenFunds.PlaceOfSpent(deposit);
         return deposit.Reference is null ? Own(deposit.Account) : deposit.Address;
     }
 

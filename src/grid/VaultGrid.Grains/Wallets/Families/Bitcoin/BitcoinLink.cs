@@ -7,7 +7,7 @@ namespace VaultGrid.Grains.Wallets;
 
 /// <summary>A network of Bitcoin.</summary>
 internal sealed class BitcoinLink(string name, ChainSettings settings, TimeProvider time, HttpMessageHandler? handler = null)
-    : ChainLink(name, settings, time),
+    : FamilyLink(name, settings, time),
         IPrunedHistory
 {
     private readonly BitcoinChain _client = new(settings, time, handler);
@@ -132,8 +132,8 @@ internal sealed class BitcoinLink(string name, ChainSettings settings, TimeProvi
         ));
     }
 
-    public override IChainAccount Open(AccountState ledger, HeldFunds screened) =>
-        new UtxoAccount(_client, AccountOf(ledger.Account), ledger, screened, Recent, _time);
+    public override ISearchableAccount OpenAccount(AccountState state, HeldFunds screened) =>
+        new UtxoAccount(_client, AccountOf(state.Account), state, screened, Recent, _time);
 
     public override string? SweepFault(OrderSweeps order) =>
         order is { To: null, GasAccount: null }

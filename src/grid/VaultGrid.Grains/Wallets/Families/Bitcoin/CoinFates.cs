@@ -33,7 +33,7 @@ internal sealed class CoinFates(
 )
 {
     private readonly Dictionary<Outpoint, Task<Outcome<CoinFate>>> _fates = [];
-    private Task<Outcome<List<BlockSpends>>>? _reading;
+    private readonly SharedCall<Outcome<List<BlockSpends>>> _reading = new();
 
     /// <summary>The worst of their fates.</summary>
     public async Task<Outcome<CoinFate>> OfAsync(IEnumerable<Outpoint> coins)
@@ -81,9 +81,8 @@ internal sealed class CoinFates(
     private async Task<Outcome<CoinFate>> OfSpentAsync(Outpoint coin)
     {
         // Only a reading that begins after the coin was seen gone is sure to reach its spender.
-        if (_reading is { } earlier)
-            await earlier;
-        if (!(await UnderWay.Share(ref _reading, () => recent.ReadAsync(cancellationToken))).Is(out var blocks, out var refusal))
+        var read = await _reading.RunAsync(() => recent.ReadAsync(cancellationToken), Freshness.StartedAfterNow);
+        if (!read.Is(out var blocks, out var refusal))
             return refusal;
         foreach (var block in blocks)
         {

@@ -15,7 +15,7 @@ internal sealed partial class UtxoAccount(
     HeldFunds screened,
     RecentSpends recent,
     TimeProvider time
-) : IChainAccount
+) : ISearchableAccount
 {
     // Each order needs the transactions of all payments under way.
     private static readonly ConditionalWeakTable<PaymentVersion, BitcoinTransaction> Signed = [];
@@ -160,7 +160,7 @@ internal sealed partial class UtxoAccount(
 
     public PaidTerms TermsOf(Payment payment) => new(payment.To, Contract: null, payment.Amount);
 
-    public IExternalTransactionFinder FindStrangers(ExternalTransactions book, AccountPast past) =>
+    public IExternalTransactionFinder OpenFinder(ExternalTransactions book, AccountPast past) =>
         new UtxoExternalFinder(chain, this, ledger, book, past, time);
 
     public async Task<Outcome<AccountCoins>> UnspentAsync(CancellationToken cancellationToken)

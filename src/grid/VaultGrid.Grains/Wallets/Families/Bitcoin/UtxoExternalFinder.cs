@@ -29,13 +29,13 @@ internal sealed class UtxoExternalFinder(
         || tried.Generation != ledger.Generation
         || time.GetElapsedTime(tried.At) > MaxAge;
 
-    public string? Blindness =>
+    public string? WhyUnreadable =>
         _unlisted is not null && (ledger.Account.ChainRule is { IsDoubted: true } || account.Changes.LastLoss > _readChanges)
             ? $"coins of the account may have been spent without the wallet, and the blockchain nodes don't list that ({_unlisted.Detail}); "
                 + "allow listsinceblock there, or open the account again with --used-elsewhere"
             : null;
 
-    public async Task<Refusal?> LookAsync() => (await account.UnspentAsync(CancellationToken.None)).Refusal;
+    public async Task<Refusal?> ReadAccountAsync() => (await account.UnspentAsync(CancellationToken.None)).Refusal;
 
     public void Retry() => _tried = null;
 
@@ -74,7 +74,7 @@ internal sealed class UtxoExternalFinder(
         if (unknown.Count > 0 && await past.RecallAsync() is { } unrecalled)
             return unrecalled;
         unknown = await UnknownAsync(unknown);
-        await past.TakeOverAsync(hasStrangers: unknown.Count > 0);
+        await past.TakeOverAsync(hasExternal: unknown.Count > 0);
         if (ledger.Account.ChainRule!.UsedElsewhere)
             return null;
 

@@ -3,7 +3,7 @@ using VaultGrid.Crypto.Ethereum;
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>An EVM transaction that its caller built, and the nonce that it must get, if any. The wallet changes nothing else.</summary>
-internal sealed record BuiltTransaction(EthereumTransaction Transaction, ulong? Nonce)
+internal sealed record BuiltTransaction(EthereumTransaction Transaction, ulong? Nonce) : CallerTransaction(Transaction.Data, Nonce)
 {
     /// <summary>As <see cref="ChainLink.WithBuilt"/>.</summary>
     public static Outcome<Transfer> AddTo(Transfer transfer, OrderPayment order, WalletAccount account)
@@ -35,10 +35,4 @@ internal sealed record BuiltTransaction(EthereumTransaction Transaction, ulong? 
         new(Keccak256.Hash(RlpItem.ListOf(RlpItem.Of(creator.AsSpan()), RlpItem.Of(nonce)).Encode()).AsSpan()[^EthereumAddress.Size..]);
 
     private static Refusal Malformed(string detail) => new(RefusalCode.InputMalformed, detail);
-}
-
-internal sealed partial record Transfer
-{
-    /// <summary>The transaction, where the caller built it.</summary>
-    public BuiltTransaction? Built { get; init; }
 }

@@ -33,7 +33,7 @@ internal sealed partial class EvmAccount
         var calls = transfers.Select(one => EvmCall.Transfer(_address, EthereumAddress.Parse(one.To).Value, one.Asset, one.Amount!.Value));
         var answers = await chain.PrepareAllAsync([.. calls], cancellationToken);
         if (answers[^1].Refusal is { } failed)
-            return failed.Code == RefusalCode.ChainReverted ? failed.Of(payouts[answers.Count - 1].Id) : failed;
+            return failed.Code == RefusalCode.ChainReverted ? failed.ForPayout(payouts[answers.Count - 1].Id) : failed;
 
         var prepared = answers.Select(answer => answer.Value).ToList();
         return new Func<Outcome<List<Draft>>>(() =>

@@ -7,40 +7,44 @@ namespace VaultGrid.Grains.Wallets;
 /// <content>What is the same for all orders of a block: nonce, balances and fees.</content>
 internal sealed partial class EvmAccount
 {
-    private readonly SharedAnswer<GasFees> _fees = new(link.PollInterval, time);
-    private readonly SharedAnswer<UInt256> _fillerFee = new(link.PollInterval, time);
+    private readonly Freshness _orderFreshness = Freshness.NoOlderThanUnderLoad(link.PollInterval, time);
+    private readonly SharedCall<Outcome<GasFees>> _fees = new();
+    private readonly SharedCall<Outcome<UInt256>> _fillerFee = new();
 
     // By the token's contract, and the coin's under the empty text.
-    private readonly Dictionary<string, SharedAnswer<Funds>> _funds = [];
+    private readonly Dictionary<string, SharedCall<Outcome<Funds>>> _funds = [];
 
     public Task<Outcome<UInt256>> FillerFeeAsync(CancellationToken cancellationToken) =>
-        _fillerFee
-            .GetAsync(async () =>
-                (await SimulateAsync(EvmCall.Transfer(_address, _address, Coin, 0), CancellationToken.None)).Then<UInt256>(filler =>
-                    filler.MostFee
-                )
-            )
-            .WaitAsync(cancellationToken);
+        _fillerFee.RunAsync(ReadFillerFeeAsync, _orderFreshness, reuseIf: fee => fee.Refusal is null).WaitAsync(cancellationToken);
+
+    private async Task<Outcome<UInt256>> ReadFillerFeeAsync()
+    {
+        var simulated = await SimulateAsync(EvmCall.Transfer(_address, _address, Coin, 0), CancellationToken.None);
+        return simulated.Then<UInt256>(filler => filler.MostFee);
+    }
+
+    private Task<Outcome<GasFees>> SharedFeesAsync() =>
+        _fees.RunAsync(() => chain.FeesAsync(), _orderFreshness, reuseIf: fees => fees.Refusal is null);
 
     private async Task<Outcome<PreparedTransaction>> SimulateAsync(EvmCall call, CancellationToken cancellationToken) =>
-        (await _fees.GetAsync(() => chain.FeesAsync()).WaitAsync(cancellationToken)).Is(out var fees, out var refusal)
+        (await SharedFeesAsync().WaitAsync(cancellationToken)).Is(out var fees, out var refusal)
             ? await chain.SimulateAsync(call, fees, cancellationToken)
             : refusal;
 
     private Task<Outcome<Funds>> FundsAsync(Asset asset, CancellationToken cancellationToken)
     {
         if (!_funds.TryGetValue(asset.ContractAddress ?? "", out var shared))
-            _funds[asset.ContractAddress ?? ""] = shared = new(link.PollInterval, time);
-        return shared.GetAsync(() => ReadFundsAsync(asset), IsOutdated).WaitAsync(cancellationToken);
+            _funds[asset.ContractAddress ?? ""] = shared = new();
+        return shared.RunAsync(() => ReadFundsAsync(asset), _orderFreshness, reuseIf: IsCurrent).WaitAsync(cancellationToken);
 
-        bool IsOutdated(Funds funds) => funds.Mined != Math.Max(_mined, ledger.Account.FinalNonces);
+        bool IsCurrent(Outcome<Funds> read) => read.Is(out var funds, out _) && funds.Mined == Math.Max(_mined, ledger.Account.FinalNonces);
     }
 
     // Whoever is refused for a lack, or takes all, may just have been paid.
     private void ForgetFunds()
     {
         foreach (var shared in _funds.Values)
-            shared.Forget();
+            shared.Invalidate();
     }
 
     // The count before the balances: a payment that is mined between the two is taken off twice, never forgotten.

@@ -10,7 +10,8 @@ namespace VaultGrid.Grains.Wallets;
 /// payment under way has.
 /// </summary>
 internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountState ledger, HeldFunds screened, TimeProvider time)
-    : INonceAccount
+    : INonceAccount,
+        ISearchableAccount
 {
     private readonly EthereumAddress _address = EthereumAddress.Parse(ledger.Account.Address).Value;
 
@@ -204,14 +205,14 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountSt
     public PaidTerms TermsOf(Transfer transfer) =>
         transfer.Asset.ContractAddress is { } token
             ? new(transfer.To, token, transfer.Amount ?? 0)
-            : EvmPayouts.TermsOf(transfer.To, transfer.Amount ?? 0, (transfer.Built?.Transaction.Data ?? transfer.Data).Span);
+            : EvmPayouts.TermsOf(transfer.To, transfer.Amount ?? 0, (transfer.Built?.Data ?? transfer.Data).Span);
 
     public PaidTerms TermsOf(Payment payment) =>
         payment.Asset.Contract is null && EthereumTransaction.DecodeUnsigned(payment.Versions[0].Transaction.Span).Is(out var first, out _)
             ? EvmPayouts.TermsOf(payment.To, payment.Amount, first.Data.Span)
             : new(payment.To, payment.Asset.Contract, payment.Amount);
 
-    public IExternalTransactionFinder FindStrangers(ExternalTransactions book, AccountPast past) =>
+    public IExternalTransactionFinder OpenFinder(ExternalTransactions book, AccountPast past) =>
         new EvmExternalFinder(chain, this, ledger, book, past, time);
 
     public PaymentVersion? Verify(PaymentVersion version, ReadOnlySpan<byte> signed) =>
@@ -259,7 +260,7 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountSt
         CancellationToken cancellationToken
     )
     {
-        if (transfer.Built is { } built)
+        if (transfer.Built is BuiltTransaction built)
             return chain.CheckAsync(built.Transaction, cancellationToken);
         var to = EthereumAddress.Parse(transfer.To).Value;
         if (amount is not { } exact)

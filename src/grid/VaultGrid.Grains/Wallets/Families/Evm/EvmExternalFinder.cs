@@ -36,7 +36,7 @@ internal sealed class EvmExternalFinder(
 
     public bool OnlyWarns => Unexplained().Without(Excusable).IsEmpty && Unexplained().Without(Search.Unread).IsEmpty;
 
-    public string? Blindness =>
+    public string? WhyUnreadable =>
         Search.Unread.Without(Excusable).Without(Held()) is [var run, ..] && !(account.IsCounted && run.First >= account.NextNonce)
             ? $"{_address} has used nonce {run.Words()} without the wallet, and the blockchain nodes don't show what that paid; "
                 + $"adopt each transaction that paid an order, then run 'vaultgrid wallet adopt {ledger.Account.Name} --nonces {run.Words()} --none'"
@@ -54,7 +54,7 @@ internal sealed class EvmExternalFinder(
             ? [$"the wallet hasn't read what nonce {run.Words()} paid before the account was opened: see 'vaultgrid wallet strangers'"]
             : [];
 
-    public async Task<Refusal?> LookAsync() => (await account.MinedAsync(CancellationToken.None)).Refusal;
+    public async Task<Refusal?> ReadAccountAsync() => (await account.MinedAsync(CancellationToken.None)).Refusal;
 
     public void Retry() => _retried = Search.Unread;
 
@@ -68,7 +68,7 @@ internal sealed class EvmExternalFinder(
             return unrecalled;
         var known = await book.KnownAsync(Unexplained());
         await ledger.ChangeAccountAsync(stored => stored.Examining(known));
-        await past.TakeOverAsync(hasStrangers: !Unexplained().IsEmpty);
+        await past.TakeOverAsync(hasExternal: !Unexplained().IsEmpty);
         await past.ChangeRuleAsync(rule => rule with { OpenedAt = rule.OpenedAt ?? count });
         if (ledger.Account.ChainRule!.UsedElsewhere || Due().IsEmpty)
             return null;

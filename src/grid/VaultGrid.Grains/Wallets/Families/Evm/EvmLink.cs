@@ -6,19 +6,18 @@ using VaultGrid.Model.Effects;
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>An EVM chain.</summary>
-internal sealed class EvmLink : ChainLink, IBalanceHistory
+internal sealed class EvmLink : FamilyLink, IBalanceHistory
 {
     private static readonly TimeSpan OpeningPatience = TimeSpan.FromSeconds(2);
 
     private readonly EvmChain _client;
     private readonly TimeProvider _time;
-    private readonly Recent<Outcome<GasPrice>> _baseFee;
+    private readonly SharedCall<Outcome<GasPrice>> _baseFee = new() { OnThreadPool = true };
 
     public EvmLink(string name, ChainSettings settings, TimeProvider time, HttpMessageHandler? handler = null)
         : base(name, settings, time)
     {
         (_client, _time) = (new(settings, time, handler), time);
-        _baseFee = new(() => _client.BaseFeeAsync(), PollInterval, time);
     }
 
     public EvmChain Client => _client;
@@ -79,7 +78,8 @@ internal sealed class EvmLink : ChainLink, IBalanceHistory
         (await _client.BlockHashAsync(height, CancellationToken.None)).Then<string>(hash => hash.ToString());
 
     /// <summary>The next block's base fee, asked once in a poll interval for all accounts.</summary>
-    public Task<Outcome<GasPrice>> BaseFeeAsync() => _baseFee.GetAsync();
+    public Task<Outcome<GasPrice>> BaseFeeAsync() =>
+        _baseFee.RunAsync(() => _client.BaseFeeAsync(), Freshness.NoOlderThan(PollInterval, _time));
 
     public override Task<Outcome<BlockActivity>> ActivityAsync(ulong height, bool isThorough, CancellationToken cancellationToken) =>
         _client.ReadActivityAsync(height, isThorough, cancellationToken);
@@ -108,7 +108,8 @@ internal sealed class EvmLink : ChainLink, IBalanceHistory
         CancellationToken cancellationToken
     ) => new EvmHoldings(_client, depositAddresses.Prepend(account.Address), assets).SumAsync(blocks, cancellationToken);
 
-    public override IChainAccount Open(AccountState ledger, HeldFunds screened) => new EvmAccount(_client, this, ledger, screened, _time);
+    public override ISearchableAccount OpenAccount(AccountState state, HeldFunds screened) =>
+        new EvmAccount(_client, this, state, screened, _time);
 
     public override Outcome<Transfer> WithBuilt(Transfer transfer, OrderPayment order, WalletAccount account) =>
         BuiltTransaction.AddTo(transfer, order, account);

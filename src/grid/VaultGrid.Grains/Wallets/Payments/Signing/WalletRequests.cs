@@ -1,13 +1,10 @@
 using VaultGrid.Grains.Approvals;
-using VaultGrid.Grains.Freezes;
 using VaultGrid.Grains.Sites;
 
 namespace VaultGrid.Grains.Wallets;
 
-/// <summary>What payments ask of their signing requests.</summary>
+/// <summary>The wallet's access to the signing requests of its transactions.</summary>
 internal sealed class WalletRequests(
-    FreezeView freezes,
-    DepositGate gate,
     IGrainFactory grains,
     RequestDesk desk,
     RequestReader reader,
@@ -18,22 +15,41 @@ internal sealed class WalletRequests(
     OtherSites sites
 )
 {
-    public bool HasOtherSites => !sites.All.IsEmpty;
-
-    public IApprovalRequestGrain GrainOf(RequestId request) => grains.Request(request);
-
     public Task<Answer<RequestReport>> SubmitAsync(RequestId request, SubmitRequest command, CancellationToken cancellationToken) =>
         desk.SubmitAsync(request, command, cancellationToken);
+
+    /// <summary>Has a request signed under its own approvals.</summary>
+    public Task<Answer<RequestReport>> ExecuteAsync(RequestId request, CancellationToken cancellationToken) =>
+        grains.Request(request).ExecuteAsync(cancellationToken);
+
+    /// <summary>Has a transaction signed under the approvals of another request, which covers the transaction.</summary>
+    public Task<Answer<RequestReport>> ExecuteUnderAsync(
+        Payment payment,
+        PaymentVersion version,
+        ImmutableArray<GivenApproval> approvals,
+        CancellationToken cancellationToken
+    ) =>
+        grains
+            .Request(version.RequestId!.Value)
+            .ExecuteApprovedAsync(new(version.SubmissionBy(payment.Caller), approvals), cancellationToken);
+
+    /// <summary>Closes a transaction's signing request. If the request was closed already, the answer tells how.</summary>
+    public Task<Answer<RequestReport>> WithdrawAsync(
+        Payment payment,
+        PaymentVersion version,
+        string why,
+        CancellationToken cancellationToken
+    ) => grains.Request(version.RequestId!.Value).WithdrawAsync(version.SubmissionBy(payment.Caller), why, cancellationToken);
 
     /// <inheritdoc cref="RequestReader.FindAsync"/>
     public ValueTask<RequestRecord> FindAsync(RequestId request, CancellationToken cancellationToken) =>
         reader.FindAsync(request, cancellationToken);
 
-    /// <summary>The row as it is stored, without a look at its approvals.</summary>
+    /// <summary>Reads a request as stored, without checking whether its approvals still count.</summary>
     public ValueTask<RequestRecord> FindStoredAsync(RequestId request, CancellationToken cancellationToken) =>
         records.FindAsync(request, cancellationToken);
 
-    /// <summary>The row with the approvals that still count, even if the request is closed.</summary>
+    /// <summary>Reads a request with the approvals that still count, even if the request is closed.</summary>
     public async ValueTask<RequestRecord> FindWithoutLapsedAsync(RequestId request, CancellationToken cancellationToken) =>
         await lapsed.RemoveFromAsync(await records.FindAsync(request, cancellationToken), cancellationToken);
 
@@ -42,14 +58,6 @@ internal sealed class WalletRequests(
     public ValueTask<KeyPolicy?> FindPolicyAsync(Request request, CancellationToken cancellationToken) =>
         policies.FindAsync(grains, request, cancellationToken);
 
-    public bool IsAcrossSites(Request request) => sites.HaveClusterOf(request);
-
-    /// <summary>Refuses while a request's whole key is frozen.</summary>
-    public ValueTask<Refusal?> CheckFrozenAsync(SignRequest request) => freezes.CheckAsync(request.Key, default, []);
-
-    public async Task<Refusal?> CheckFundsAsync(
-        RequestId id,
-        ImmutableArray<GivenApproval> approvals,
-        CancellationToken cancellationToken
-    ) => (await FindAsync(id, cancellationToken)).Report is { } filed ? await gate.TryAsync(filed, approvals, cancellationToken) : null;
+    /// <summary>True if nodes of another site hold the key that signs this transaction.</summary>
+    public bool IsAcrossSites(PaymentVersion version) => !sites.All.IsEmpty && sites.HaveClusterOf(version.ReadRequest());
 }

@@ -2,38 +2,38 @@ using VaultGrid.Model.Json;
 
 namespace VaultGrid.Grains.Wallets;
 
-/// <summary>Notices that the chain has lost a final block with one of an account's payments, and reopens what was in it.</summary>
-internal sealed class FinalityCheck(ChainLink chain, AccountState ledger, TimeProvider time)
+/// <summary>Detects a reorganisation that undoes a final block with an account's payments, and reopens those payments.</summary>
+internal sealed class FinalityCheck(ChainLink chain, AccountState state, TimeProvider time)
 {
     private const int PageSize = 100,
         MostNamed = 5;
 
     private (long Forks, ChainBlock? Block)? _confirmed;
 
-    // Accounts of earlier versions have no final block stored: it is looked for among their payments, once.
+    // Accounts from earlier releases store no final block, so their payments are searched for one, once.
     private bool _isSearched;
     private ChainBlock? _found;
 
-    private string RepairCommand => $"'vaultgrid wallet repair {ledger.Account.Name}'";
+    private string RepairCommand => $"'vaultgrid wallet repair {state.Account.Name}'";
 
-    /// <summary>Checks unless the head has only grown since the last check.</summary>
+    /// <summary>Checks for a reorganisation, unless the chain has only grown since the last check.</summary>
     public async Task<Refusal?> CheckAsync(ChainHead head)
     {
-        var block = ledger.Account.FinalBlock;
+        var block = state.Account.FinalBlock;
         if (_confirmed == (head.Forks, block))
             return null;
         var refusal = await CheckAsync();
 
-        // A head from before that block would not show its loss as a fork.
+        // A head below the final block is not remembered, since the loss of that block would not count as a fork from that head.
         if (refusal is null && !(head.Block.Number < block?.Number))
             _confirmed = (head.Forks, block);
         return refusal;
     }
 
-    /// <summary>Checks with one question. Answers why the chain can't be taken for the one that the account knows, if it can't.</summary>
+    /// <summary>Checks that the chain still has the account's newest final block. Returns why that is in doubt, or null.</summary>
     public async Task<Refusal?> CheckAsync()
     {
-        if ((ledger.Account.FinalBlock ?? await SearchAsync()) is not { } block)
+        if ((state.Account.FinalBlock ?? await SearchAsync()) is not { } block)
             return null;
         if (!(await PresenceOfAsync(block)).Is(out var presence, out var refusal))
             return refusal;
@@ -51,25 +51,26 @@ internal sealed class FinalityCheck(ChainLink chain, AccountState ledger, TimePr
     /// <summary>Reopens the payments whose final blocks were replaced, and if asked also those that are beyond the chain's end.</summary>
     public async Task<Refusal?> ReopenAsync(bool orUnreached)
     {
-        var (examined, lost, seen) = (ledger.Account.FinalBlock, new List<Payment>(), new Dictionary<ChainBlock, Presence>());
+        var (examined, lost, seen) = (state.Account.FinalBlock, new List<Payment>(), new Dictionary<ChainBlock, Presence>());
         ChainBlock? kept = null;
         var keptNonces = 0UL;
         var below = long.MaxValue;
-        while (kept is null && await ledger.ListAsync(below, PageSize) is [.., var oldest] page)
+        while (kept is null && await state.ListAsync(below, PageSize) is [.., var oldest] page)
         {
             if (await CompareAsync(page) is { } uncompared)
                 return uncompared;
             below = oldest.Number;
         }
 
-        // Blocks below one that is kept are kept. Of the older payments, only those that were mined late are in doubt.
-        var late = kept is null || ledger.Account.Payments <= PageSize ? [] : await ledger.ListEndedFromAsync(kept.Number);
+        // All blocks below a surviving block survive too. Of the older payments, only those that were mined late need a check.
+        var late = kept is null || state.Account.Payments <= PageSize ? [] : await state.ListEndedFromAsync(kept.Number);
         if (await CompareAsync(late.Where(payment => payment.Number < below)) is { } unasked)
             return unasked;
 
         if (lost.Count == 0)
             return null;
-        if (!await ledger.ReopenAsync(lost, examined, kept, keptNonces, AlarmOf(lost)))
+        var isReopened = await TryStoreReopenedAsync(lost, examined, kept, keptNonces, AlarmOf(lost));
+        if (!isReopened)
             return new Refusal(RefusalCode.GridUnavailable, "the account has changed while it was compared with the chain; try again");
         _found = null;
         return null;
@@ -101,6 +102,30 @@ internal sealed class FinalityCheck(ChainLink chain, AccountState ledger, TimePr
         }
     }
 
+    /// <summary>Reopens the payments of lost final blocks, and raises the alarm. Returns false if the account changed meanwhile.</summary>
+    /// <param name="lost">The payments, as they were stored when they became final.</param>
+    /// <param name="examined">The account's final block when the comparison began.</param>
+    /// <param name="kept">The newest final block with a payment of the account that the chain still has.</param>
+    /// <param name="keptNonces">The nonce after the last surviving payment. Higher nonces may be free again.</param>
+    /// <param name="alarm">The alarm's text.</param>
+    private Task<bool> TryStoreReopenedAsync(List<Payment> lost, ChainBlock? examined, ChainBlock? kept, ulong keptNonces, string alarm) =>
+        state.TransactAsync<bool>(async () =>
+        {
+            if (state.Account.FinalBlock != examined)
+                return (false, null);
+            foreach (var payment in lost)
+            {
+                var stored = await state.FindAsync(payment.Id);
+                if (stored is null || !stored.HasEnded() || stored.Receipt != payment.Receipt)
+                    return (false, null);
+            }
+
+            var nonces = Math.Min(keptNonces, lost.Min(payment => payment.Nonce) ?? 0);
+            var account = state.Account with { FinalBlock = kept, FinalNonces = nonces, Alarm = alarm };
+            var reopened = lost.ConvertAll(payment => state.Transition(payment, payment.Reopened(time.GetUtcNow())));
+            return (true, new AccountChange(account, reopened));
+        });
+
     private static bool IsBooked(Payment payment) => payment.HasEnded() && payment.Receipt is not null;
 
     private string AlarmOf(List<Payment> lost)
@@ -116,7 +141,7 @@ internal sealed class FinalityCheck(ChainLink chain, AccountState ledger, TimePr
     {
         if (_isSearched)
             return _found;
-        var newest = await ledger.ListAsync(long.MaxValue, WalletLimits.Open);
+        var newest = await state.ListAsync(long.MaxValue, WalletLimits.Open);
         (_found, _isSearched) = (newest.Where(IsBooked).Select(payment => payment.Receipt!.Block()).MaxBy(block => block.Number), true);
         return _found;
     }

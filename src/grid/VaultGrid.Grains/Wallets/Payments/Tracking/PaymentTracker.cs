@@ -1,85 +1,108 @@
-using VaultGrid.Model.Effects;
-
 namespace VaultGrid.Grains.Wallets;
 
-/// <summary>Asks the chain about an account's payments when there may be news, and records what it shows.</summary>
+/// <summary>Tracks an account's payments on the chain until they are final, and stores their progress.</summary>
 internal sealed class PaymentTracker(
     ChainLink chain,
     IChainAccount onChain,
-    AccountState ledger,
+    AccountState state,
     FinalityCheck finality,
-    PaymentSigning signing,
+    PaymentDropper dropper,
     PaymentSending sending,
-    PaymentWriter writer
+    AccountTerms accountTerms
 )
 {
     private const string UsedUp = "another transaction has used its nonce or coins";
 
-    // Ethereum makes the payments of 32 blocks final at once. Those that a poll leaves are due at the next.
+    // Ethereum finalises 32 blocks at once, so a poll tracks a limited number of payments and leaves the rest to the next poll.
     private const int MaxInPoll = 2 * WalletLimits.Open;
 
     private readonly TrackingSchedule _schedule = new();
-    private Refusal? _trouble;
+    private Refusal? _chainFailure;
 
     /// <summary>True once the chain has been asked about this account.</summary>
-    public bool HasLooked { get; private set; }
+    public bool HasReadChain { get; private set; }
 
-    /// <summary>One poll. Answers why the chain could not be asked, if it could not.</summary>
-    /// <param name="isRound">True at every tenth poll, which also looks for what seldom changes.</param>
+    /// <summary>Tracks the payments that are due. Returns why the chain could not be read, or null.</summary>
+    /// <param name="isFullPoll">True at every tenth poll, which also tracks payments that are in no mempool.</param>
     /// <param name="cancellationToken">Gives up waiting.</param>
-    public async Task<Refusal?> PollAsync(bool isRound, CancellationToken cancellationToken)
+    public async Task<Refusal?> PollAsync(bool isFullPoll, CancellationToken cancellationToken)
     {
-        var (followed, barrier) = (Followed(), onChain.FirstUnsignedNonce());
-        _schedule.Keep(followed);
-        if (followed.Count == 0 && ledger.Account.WatchedUntil is null)
-            return _trouble = null;
-        if (!isRound && followed.TrueForAll(payment => TrackingSchedule.IsParked(payment, barrier) && !_schedule.IsNew(payment)))
-            return _trouble;
+        var (tracked, firstUnsigned) = (Tracked(), onChain.FirstUnsignedNonce());
+        _schedule.Keep(tracked);
+        if (tracked.Count == 0 && state.Account.WatchedUntil is null)
+            return _chainFailure = null;
+        if (!isFullPoll && tracked.TrueForAll(payment => TrackingSchedule.IsParked(payment, firstUnsigned) && !_schedule.IsNew(payment)))
+            return _chainFailure;
 
-        _trouble = await LookAsync(isRound, cancellationToken);
-        if (_trouble is not null)
+        _chainFailure = await TrackDueAsync(isFullPoll, cancellationToken);
+        if (_chainFailure is not null)
         {
-            var hindrance = $"waits for the blockchain nodes ({_trouble.Detail})";
-            await HinderAsync(Foremost(Followed()), hindrance);
+            var hindrance = $"waits for the blockchain nodes ({_chainFailure.Detail})";
+            await RecordChainOutageAsync(OldestForOnePoll(Tracked()), hindrance);
         }
 
-        return _trouble;
+        return _chainFailure;
     }
 
-    /// <summary>Looks for these payments now. Answers why the chain could not be asked, if it could not.</summary>
-    public Task<Refusal?> LookForAsync(IReadOnlyList<Payment> payments, CancellationToken cancellationToken) =>
+    /// <summary>Tracks these payments now. Returns why the chain could not be read, or null.</summary>
+    public Task<Refusal?> TrackNowAsync(IReadOnlyList<Payment> payments, CancellationToken cancellationToken) =>
         RecordAsync(payments, null, cancellationToken);
 
-    private List<Payment> Followed() => [.. ledger.UnderWay.Where(payment => !payment.NeedsRequest() && !payment.GivesWay)];
+    /// <summary>Compares the final payments with the chain, and resends lost ones. Clears the alarm once all are mined again.</summary>
+    public async Task<Outcome<WalletAccount>> RepairAsync(CancellationToken cancellationToken)
+    {
+        if (await finality.ReopenAsync(orUnreached: true) is { } comparisonFailure)
+            return comparisonFailure;
+        if (await TrackNowAsync([.. Missing()], cancellationToken) is { } chainFailure)
+            return chainFailure;
+        await sending.SendAsync();
+        await state.ChangeAccountAsync(account => Missing().Any() ? account : account with { Alarm = null });
+        return state.Account;
 
-    private async Task<Refusal?> LookAsync(bool isRound, CancellationToken cancellationToken)
+        IEnumerable<Payment> Missing() => state.UnderWay.Where(payment => !payment.LostEnds.IsEmpty && payment.Receipt is null);
+    }
+
+    private List<Payment> Tracked() => [.. state.UnderWay.Where(payment => !payment.NeedsRequest() && !payment.GivesWay)];
+
+    private async Task<Refusal?> TrackDueAsync(bool isFullPoll, CancellationToken cancellationToken)
     {
         if (!(await chain.Watch.HeadAsync()).Is(out var head, out var refusal))
             return refusal;
         if (await finality.CheckAsync(head) is { } doubt)
             return doubt;
 
-        var final = ledger.UnderWay.Any(IsIncluded) ? await chain.Watch.FinalHeightAsync() : 0UL;
-        var (finalHeight, barrier) = (final.Refusal is null ? final.Value : default(ulong?), onChain.FirstUnsignedNonce());
-        var due = Foremost(Followed().Where(payment => _schedule.IsDue(payment, head, finalHeight, barrier, isRound)));
-        var trouble = due.Count == 0 ? null : await RecordAsync(due, head, cancellationToken);
-        if (trouble is not null)
-            return trouble;
+        var final = state.UnderWay.Any(IsIncluded) ? await chain.Watch.FinalHeightAsync() : 0UL;
+        var (finalHeight, firstUnsigned) = (final.Refusal is null ? final.Value : default(ulong?), onChain.FirstUnsignedNonce());
+        var due = OldestForOnePoll(Tracked().Where(payment => _schedule.IsDue(payment, head, finalHeight, firstUnsigned, isFullPoll)));
+        if (due.Count > 0)
+        {
+            if (await RecordAsync(due, head, cancellationToken) is { } failure)
+                return failure;
+        }
 
         var hindrance = final.Refusal is { } unfinal ? $"the blockchain nodes don't say which blocks are final ({unfinal.Detail})" : null;
-        var waiting = ledger.UnderWay.Where(payment => IsIncluded(payment) && !(payment.Receipt!.BlockNumber <= finalHeight));
-        await HinderAsync(Foremost(waiting), hindrance);
+        var waiting = state.UnderWay.Where(payment => IsIncluded(payment) && !(payment.Receipt!.BlockNumber <= finalHeight));
+        await RecordChainOutageAsync(OldestForOnePoll(waiting), hindrance);
         return null;
     }
 
-    private static List<Payment> Foremost(IEnumerable<Payment> payments) =>
+    private static List<Payment> OldestForOnePoll(IEnumerable<Payment> payments) =>
         [.. payments.OrderBy(payment => payment.Receipt?.BlockNumber).ThenBy(payment => payment.Number).Take(MaxInPoll)];
 
-    private Task HinderAsync(List<Payment> payments, string? hindrance) =>
-        ledger.ChangeAsync([
+    private Task RecordChainOutageAsync(List<Payment> payments, string? hindrance) =>
+        state.ChangeAsync([
             .. payments
                 .Where(payment => payment.Hindrance != hindrance)
-                .Select(payment => (payment, payment with { Hindrance = hindrance })),
+                .Select(payment =>
+                    (
+                        payment,
+                        payment with
+                        {
+                            Hindrance = hindrance,
+                            HindranceReason = hindrance is null ? null : new(ReasonKind.ChainUnavailable),
+                        }
+                    )
+                ),
         ]);
 
     private static bool IsIncluded(Payment payment) => payment.Phase() is PaymentPhase.Included;
@@ -88,62 +111,71 @@ internal sealed class PaymentTracker(
     {
         if (!(await onChain.LookAsync(cancellationToken)).Is(out var find, out var refusal))
             return refusal;
-        HasLooked = true;
+        HasReadChain = true;
         var sightings = new List<Sighting?>();
         foreach (var some in payments.Chunk(WalletLimits.Questions))
             sightings.AddRange(await Task.WhenAll(some.Select(find)));
 
-        // A newer final block would hide the loss of the one before.
-        if (sightings.Exists(sighting => sighting is Sighting.InBlock { IsFinal: true }) && await finality.CheckAsync() is { } doubt)
-            return doubt;
+        // The previous final block is checked first, because storing a newer one would hide a reorganisation.
+        if (sightings.Exists(sighting => sighting is Sighting.InBlock { IsFinal: true }))
+        {
+            if (await finality.CheckAsync() is { } doubt)
+                return doubt;
+        }
+
         if (sightings.Exists(sighting => sighting is Sighting.InBlock))
-            await ledger.Siblings.RefreshAsync();
+            await state.Siblings.RefreshAsync();
 
         var changes = new List<(Payment, Payment)>();
         foreach (var (payment, sighting) in payments.Zip(sightings))
         {
-            if (sighting is Sighting.Spent && signing.MayBeSentElsewhere(payment))
+            if (sighting is Sighting.Spent && dropper.MayBeSentElsewhere(payment))
             {
                 changes.Add((payment, payment.After(sighting)));
                 continue;
             }
 
-            // Its request tells of a signature only if the database has forgotten nothing, so a customer's payment is not dropped for it.
+            // A restored database may have lost a signature, so an unsigned order whose nonce is spent becomes unknown, not dropped.
             if (sighting is Sighting.Spent && payment.Order is not null && payment.NeedsRequest())
             {
-                await ledger.ChangeAsync(payment.Id, current => current.NeedsRequest() ? current.After(sighting) : current);
-                await signing.CloseRequestAsync(payment, UsedUp, cancellationToken);
+                await state.ChangeAsync(payment.Id, current => current.NeedsRequest() ? current.After(sighting) : current);
+                await dropper.CloseRequestAsync(payment, UsedUp, cancellationToken);
                 continue;
             }
 
             if (sighting is Sighting.Spent or Sighting.InBlock && payment.Pending() is { RequestId: not null })
             {
-                await signing.WithdrawAsync(payment, UsedUp, cancellationToken);
+                await dropper.DropPendingAsync(payment, UsedUp, cancellationToken);
                 continue;
             }
 
             if (payment.NeedsRequest())
                 continue;
-            if (sighting is Sighting.InBlock mined && await sending.NoteMinedAsync(payment, mined.Receipt.Hash) is not null)
-                continue;
-            var after = await AfterAsync(payment, sighting, cancellationToken);
+            if (sighting is Sighting.InBlock mined)
+            {
+                var ledgerFailure = await sending.LogMinedAsync(payment, mined.Receipt.Hash);
+                if (ledgerFailure is not null)
+                    continue;
+            }
+
+            var after = await ApplySightingAsync(payment, sighting, cancellationToken);
             changes.Add((payment, after));
             if (head is not null && sighting is not Sighting.Unanswered)
                 _schedule.Note(after, head);
         }
 
-        await ledger.ChangeAsync(changes);
+        await state.ChangeAsync(changes);
         return null;
     }
 
-    // Where nodes offer a spent coin again, the same order makes the very same Bitcoin transaction. It counts for the earlier payment.
-    private async Task<Payment?> TwinOfAsync(Payment payment, PaymentReceipt receipt)
+    // If nodes offer a spent coin again, an equal order yields the very same Bitcoin transaction, which pays only the earlier one.
+    private async Task<Payment?> FindEarlierWithSameHashAsync(Payment payment, PaymentReceipt receipt)
     {
-        // The payouts of a forgotten batch come back from the journal each with the hash that they share.
+        // Payouts restored from the journal have no transaction bytes, and may rightly share the hash of their batch.
         if (payment.Nonce is not null || payment.Receipt is not null || payment.Versions[0].Transaction.IsEmpty)
             return null;
-        var mayHaveEnded = receipt.BlockNumber <= ledger.Account.FinalBlock?.Number;
-        var others = mayHaveEnded ? await ledger.ListAsync(payment.Number, WalletLimits.Open) : ledger.UnderWay;
+        var mayHaveEnded = receipt.BlockNumber <= state.Account.FinalBlock?.Number;
+        var others = mayHaveEnded ? await state.ListAsync(payment.Number, WalletLimits.Open) : state.UnderWay;
         return others.FirstOrDefault(other =>
             other.Number < payment.Number
             && other.State != PaymentState.Dropped
@@ -151,19 +183,20 @@ internal sealed class PaymentTracker(
         );
     }
 
-    private async Task<Payment> AfterAsync(Payment payment, Sighting? sighting, CancellationToken cancellationToken)
+    private async Task<Payment> ApplySightingAsync(Payment payment, Sighting? sighting, CancellationToken cancellationToken)
     {
         if (sighting is not Sighting.InBlock found)
             return sighting is null ? payment with { Hindrance = null } : payment.After(sighting);
-        if (!await ledger.Siblings.ClaimAsync(payment, found.Receipt.Hash))
+        var isClaimed = await state.Siblings.ClaimAsync(payment, found.Receipt.Hash);
+        if (!isClaimed)
             return payment.InDoubt("its transaction counts for a payment of another account of this address, and the chain paid it once");
-        if (await TwinOfAsync(payment, found.Receipt) is { } twin)
+        if (await FindEarlierWithSameHashAsync(payment, found.Receipt) is { } twin)
             return payment.InDoubt($"its transaction counts for payment {twin.Id}, and the chain paid it once");
         if (found.Moves.IsEmpty)
             return payment.After(found);
 
-        // Names are fixed now, so that no later policy changes a statement. A key that is away must not hold the payment up.
-        var tokens = (await writer.TermsAsync(cancellationToken)).Is(out var terms, out _) ? terms.Tokens : TokenBook.BuiltIn;
-        return payment.After(found with { Moves = [.. found.Moves.Select(chain.Assets(tokens).Named)] });
+        // Token names are stored now, so that no later policy changes a statement. An unavailable key must not delay the payment.
+        var assets = await accountTerms.KnownAssetsAsync(cancellationToken);
+        return payment.After(found with { Moves = [.. found.Moves.Select(assets.Named)] });
     }
 }

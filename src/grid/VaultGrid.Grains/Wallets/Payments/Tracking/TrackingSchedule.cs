@@ -1,43 +1,43 @@
 namespace VaultGrid.Grains.Wallets;
 
-/// <summary>Says which payments the chain may have news of, so that waiting costs no calls.</summary>
+/// <summary>Selects the payments whose state on the chain may have changed, so that waiting payments cost no RPC calls.</summary>
 internal sealed class TrackingSchedule
 {
     private readonly Dictionary<string, Look> _last = [];
 
-    /// <summary>True where it is in no pool, as far as the wallet knows. Only its signer or a foreign transaction can move it.</summary>
-    public static bool IsParked(Payment payment, ulong? barrier) =>
+    /// <summary>True for a payment that is in no known mempool. Only its signer or an external transaction can change its state.</summary>
+    public static bool IsParked(Payment payment, ulong? firstUnsigned) =>
         payment.NeedsCaller()
         || payment.State == PaymentState.Unknown
-        || (payment.State == PaymentState.AwaitsNode && payment.Nonce > barrier);
+        || (payment.State == PaymentState.AwaitsNode && payment.Nonce > firstUnsigned);
 
-    /// <summary>True where it is signed, and has changed since it was looked for.</summary>
+    /// <summary>True for a payment that was signed or has changed since it was last tracked.</summary>
     public bool IsNew(Payment payment) =>
         _last.TryGetValue(payment.Id, out var last) ? last.Standing != StandingOf(payment) : payment.LastSigned() is not null;
 
-    /// <summary>True where a payment is to be looked for now.</summary>
+    /// <summary>True if a payment should be looked up on the chain now.</summary>
     /// <param name="payment">The payment.</param>
     /// <param name="head">The chain's head.</param>
-    /// <param name="final">Its final height, where the nodes tell it.</param>
-    /// <param name="barrier">The lowest nonce without a signed transaction.</param>
-    /// <param name="isRound">True at every tenth poll.</param>
-    public bool IsDue(Payment payment, ChainHead head, ulong? final, ulong? barrier, bool isRound)
+    /// <param name="final">The height of the newest final block, if the nodes report it.</param>
+    /// <param name="firstUnsigned">The lowest nonce without a signed transaction.</param>
+    /// <param name="isFullPoll">True at every tenth poll.</param>
+    public bool IsDue(Payment payment, ChainHead head, ulong? final, ulong? firstUnsigned, bool isFullPoll)
     {
         if (IsNew(payment))
             return true;
         var last = _last.GetValueOrDefault(payment.Id);
-        if (IsParked(payment, barrier))
-            return isRound && last?.Head != head;
+        if (IsParked(payment, firstUnsigned))
+            return isFullPoll && last?.Head != head;
         if (last is null)
             return true;
 
-        // Pools change without blocks.
+        // An unmined payment is also tracked at full polls, because mempools change without new blocks.
         if (payment.Receipt is not { } receipt)
-            return isRound || last.Head != head;
+            return isFullPoll || last.Head != head;
         return receipt.BlockNumber <= final || last.Head.Forks != head.Forks || last.Head.Block.Number < receipt.BlockNumber;
     }
 
-    /// <summary>Notes how a payment stood after a look that began at a head.</summary>
+    /// <summary>Remembers a payment's state, and the chain's head when the lookup began.</summary>
     public void Note(Payment payment, ChainHead head) => _last[payment.Id] = new Look(StandingOf(payment), head);
 
     /// <summary>Forgets payments that are no longer under way.</summary>
@@ -47,7 +47,7 @@ internal sealed class TrackingSchedule
             _last.Remove(id);
     }
 
-    // A hindrance that a look did not find, such as nodes that were away, has to be looked at again to be cleared.
+    // The hindrance is compared too: one such as an outage of the nodes is cleared only by another lookup.
     private static Standing StandingOf(Payment payment) =>
         new(payment.State, payment.LastSigned()?.Hash, payment.Receipt is null ? payment.Hindrance : null);
 

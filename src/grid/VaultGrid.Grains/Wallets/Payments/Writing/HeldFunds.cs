@@ -4,7 +4,7 @@ namespace VaultGrid.Grains.Wallets;
 /// Keeps held deposits out of an account's payments. Of its own address only the amount is kept, or a stranger's dust would stop all
 /// payouts.
 /// </summary>
-internal sealed class HeldFunds(ChainLink chain, AccountState ledger, IDepositStore store)
+internal sealed class HeldFunds(ChainLink chain, AccountState state, IDepositStore store)
 {
     private Hash256? _holdsNothing;
     private (HeldDeposits Of, HashSet<string> Outpoints) _coins = (HeldDeposits.None, []);
@@ -12,7 +12,7 @@ internal sealed class HeldFunds(ChainLink chain, AccountState ledger, IDepositSt
     /// <summary>As of the last <see cref="RefreshAsync"/>.</summary>
     public HeldDeposits Held { get; private set; } = HeldDeposits.None;
 
-    private WalletAccount Account => ledger.Account;
+    private WalletAccount Account => state.Account;
 
     /// <summary>A lack of funds, with what is held if that may be its cause.</summary>
     public Refusal Explain(Refusal refusal) =>
@@ -120,7 +120,7 @@ internal sealed class HeldFunds(ChainLink chain, AccountState ledger, IDepositSt
             : null;
         foreach (var id in DepositReturns.IdsOf(deposit.Id).Where(id => id != order.Id))
         {
-            var other = await ledger.FindAsync(id);
+            var other = await state.FindAsync(id);
             if (other is null && string.CompareOrdinal(id, order.Id) < 0)
                 fault ??= $"take the id {id} first";
             if (other is not null && (!other.HasEnded() || other.State == PaymentState.Final))

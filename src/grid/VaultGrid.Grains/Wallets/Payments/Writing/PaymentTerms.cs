@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using VaultGrid.Chain.Evm;
 using VaultGrid.Crypto.Ethereum;
+using VaultGrid.Model.Certificates;
 using VaultGrid.Model.Effects;
 using VaultGrid.Model.Rules;
 
@@ -22,6 +23,10 @@ internal sealed record PaymentTerms(WalletAccount Account, WalletKey? Key, Addre
     public TokenBook Tokens => Rules?.Book ?? TokenBook.BuiltIn;
 
     private DerivationPath Path => DerivationPath.Parse(Account.Path).Value;
+
+    /// <summary>The client's name as rules have it. A forwarded caller is recorded as "CLIENT via RELAY".</summary>
+    public static string ClientNameOf(string caller) =>
+        CertificateIdentity.Parse(caller.Split(' ')[0]).Is(out var client, out _) ? client.Name : caller;
 
     /// <summary>Until when a transaction may be signed, in whole seconds.</summary>
     public DateTimeOffset Expiry(DateTimeOffset? wanted, DateTimeOffset now)
@@ -55,7 +60,10 @@ internal sealed record PaymentTerms(WalletAccount Account, WalletKey? Key, Addre
     {
         var judgement = Rules?.Judge(reading, Account.Address, Key!.Policy.Quorum, reading.ClaimedPayee());
         if (judgement is Judgement.Permitted permitted && permitted.Settlement.HasEnded(now))
-            return new Refusal(RefusalCode.PolicyRules, $"the permit of '{Account.KeyId}' for this transaction has ended");
+            return new Refusal(RefusalCode.PolicyRules, $"the permit of '{Account.KeyId}' for this transaction has ended")
+            {
+                Reason = ReasonKind.PermitEnded,
+            };
         if (judgement is null or Judgement.Permitted)
             return null;
         var isTooDear = judgement is Judgement.Unpermitted unpermitted && unpermitted.Misfits.Any(misfit => misfit.Clause == "fee");

@@ -32,7 +32,7 @@ internal sealed class TotalsPreview(IGrainFactory grains, KeyTotals totals, Time
             .ToList();
         var claim = ClaimOf(caller: null, key.Policy);
         if (callerSigns || !IsAdmitted(hasRoom: true))
-            claim = ClaimOf(PaymentScreening.NameOf(caller), key.Policy);
+            claim = ClaimOf(PaymentTerms.ClientNameOf(caller), key.Policy);
         if (!IsAdmitted(hasRoom: true) || IsAdmitted(hasRoom: false))
             return null;
 

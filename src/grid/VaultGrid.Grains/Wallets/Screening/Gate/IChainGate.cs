@@ -16,3 +16,9 @@ internal sealed record Passage(Outflow? Outflow)
 
     public static Outcome<Passage> Unless(Refusal? refusal) => refusal is null ? Free : refusal;
 }
+
+/// <summary>Opens a chain's gate for screened funds. Every <see cref="ChainLink"/> implements it.</summary>
+internal interface IGateFactory
+{
+    IChainGate OpenGate(GateBooks books);
+}

@@ -1,0 +1,91 @@
+namespace VaultGrid.Grains.Wallets;
+
+/// <summary>Applies committed ledger entries to an account whose database has lost them. Idempotent.</summary>
+internal sealed class AccountReplay(
+    ChainLink chain,
+    AccountState state,
+    AccountTerms accountTerms,
+    ReplayCommits commits,
+    PaymentDropper dropper,
+    BatchSigning batches,
+    ExternalTransactions external,
+    ExternalTransactionCheck externalCheck
+)
+{
+    public async Task<Outcome<RecoveredAccountReport>> ReplayAsync(ImmutableArray<WalletNote> entries, CancellationToken cancellationToken)
+    {
+        await state.RefreshAsync();
+        if (entries.OfType<PaymentNote>().ToList() is [_, ..] lines)
+            return await ReplayJournalAsync(lines, cancellationToken);
+
+        var payouts = entries.OfType<PayoutNote>().ToList();
+        var payments = payouts.SelectMany(entry => entry.Payments).ToList();
+        var settlements = entries.OfType<EndsNote>().SelectMany(entry => entry.Payments).ToList();
+        var replay = await commits.RestorePaymentsAsync(payments);
+        foreach (var batch in payouts.Select(entry => entry.Batch).OfType<PayoutBatch>().DistinctBy(batch => batch.RequestId))
+            await commits.RestoreBatchAsync(batch);
+        foreach (var page in settlements.Chunk(EntryTree.PageLength))
+        {
+            var settled = await commits.RestoreSettlementsAsync(page);
+            replay.Overruled.AddRange(settled.Overruled);
+        }
+
+        // A payment stored as final ignored its replacements above. If a reorganisation has reopened it, they apply now.
+        var reopened = settlements.Where(payment => !payment.HasEnded()).Select(payment => payment.Id).ToHashSet();
+        if (reopened.Count > 0)
+            await commits.RestorePaymentsAsync(payments.FindAll(payment => reopened.Contains(payment.Id)));
+
+        foreach (var payment in replay.Overruled)
+            await CloseObsoleteRequestAsync(payment, cancellationToken);
+        foreach (var explanation in entries.OfType<StrangerNote>())
+            await external.ApplyAsync(explanation);
+        await externalCheck.ReviewAlarmAsync();
+        var sent = replay.Changed.Count(payment => payment.State != PaymentState.Dropped);
+        return new RecoveredAccountReport(state.Account.Name, sent, replay.Noted.Count - sent, Addresses: 0);
+    }
+
+    // The journal that release 0.4.0 wrote has transactions' hashes, but no signed bytes.
+    private async Task<Outcome<RecoveredAccountReport>> ReplayJournalAsync(List<PaymentNote> lines, CancellationToken cancellationToken)
+    {
+        if (!(await accountTerms.RequireAssetsAsync(cancellationToken)).Is(out var assets, out var refusal))
+            return refusal;
+
+        var fates = new List<PaymentFate>();
+        foreach (var ofId in lines.GroupBy(line => line.Id).OrderBy(ofId => JournalPayments.Decisive(ofId).Number))
+        {
+            var stored = await state.FindAsync(ofId.Key);
+            if (ofId.All(line => stored.Knows(line)))
+                continue;
+            await ReplayJournalPaymentAsync(stored, [.. ofId], assets, cancellationToken);
+            fates.Add(JournalPayments.Decisive(ofId).Fate);
+        }
+
+        var sent = fates.Count(fate => fate == PaymentFate.Sent);
+        return new RecoveredAccountReport(state.Account.Name, sent, fates.Count - sent, Addresses: 0);
+    }
+
+    private async Task ReplayJournalPaymentAsync(
+        Payment? stored,
+        List<PaymentNote> lines,
+        ChainAssets assets,
+        CancellationToken cancellationToken
+    )
+    {
+        var decisive = JournalPayments.Decisive(lines);
+        if (stored is not null)
+            await CloseObsoleteRequestAsync(stored, cancellationToken);
+
+        // Payouts that share a transaction end together, so a batch with an outdated order of this id is dropped as a whole.
+        if (stored?.Batch?.Carrier is { } carrier && !stored.IsOrderOf(decisive))
+            await state.ChangeAsync(carrier, current => current.Without(current.Versions[0], "its ids were freed", freesId: true));
+        var asset = assets.UnitOrContractOf(decisive.Terms!.Contract);
+        await commits.RestoreFromJournalAsync(lines, account => decisive.ToPayment(account, asset, chain.Coin.Unit()));
+    }
+
+    private Task CloseObsoleteRequestAsync(Payment payment, CancellationToken cancellationToken)
+    {
+        if (payment.NeedsBatch())
+            batches.CloseWhenDone(payment.Batch!);
+        return dropper.CloseRequestAsync(payment, "its payment had gone on before the database went back", cancellationToken);
+    }
+}

@@ -1,0 +1,174 @@
+namespace VaultGrid.Grains.Wallets;
+
+/// <summary>
+/// Unblocks signed payments that queue behind a nonce gap, by ordering a filler: a zero-value transfer to the account itself. If an
+/// unsigned payment has the missing nonce, the blocked payments are told to wait for that payment.
+/// </summary>
+internal sealed class GapFiller(
+    IChainAccount onChain,
+    AccountState state,
+    AccountTerms accountTerms,
+    FillerWriter writer,
+    NonceAllocator nonces,
+    PaymentDropper dropper,
+    PaymentPipeline pipeline,
+    TimeProvider time
+)
+{
+    // Enclaves may refuse a gap permit that looks valid, such as after a revocation. Each attempt leaves a dropped payment behind.
+    private const int MaxPermitAttempts = 3;
+
+    // The pause before approvers are asked again for a filler that failed or was cancelled. A new policy ends the pause.
+    private static readonly TimeSpan Backoff = TimeSpan.FromMinutes(10);
+
+    // A caller normally signs within milliseconds, and within seconds under overload or while a signing node is down.
+    private static readonly TimeSpan CallerTimeout = TimeSpan.FromSeconds(20);
+
+    private (ulong Nonce, DateTimeOffset At, Hash256? Policy, Refusal? Refusal)? _lastRequest;
+    private (ulong Nonce, int Count) _permitAttempts;
+
+    public bool IsBackingOff =>
+        _lastRequest is { } last && last.Policy == accountTerms.LastPolicyHash && time.GetUtcNow().IsWithin(Backoff, last.At);
+
+    public async Task FillAsync(bool isFullPoll, CancellationToken cancellationToken)
+    {
+        for (ulong? tried = null; onChain.FirstUnsignedNonce() is { } nonce && !(nonce <= tried); tried = nonce)
+            await UnblockAsync(nonce, isFullPoll, cancellationToken);
+    }
+
+    private static bool IsFillerAwaitingApprovals(Payment payment) =>
+        payment is { Order: null, Versions: [{ ApprovedIn: null }] } && payment.NeedsRequest();
+
+    private bool IsOwn(Payment payment) => payment.Account == state.Account.Name;
+
+    private bool IsBackingOffAt(ulong nonce) => IsBackingOff && _lastRequest?.Nonce == nonce;
+
+    private IEnumerable<Payment> QueuedBehind(ulong nonce) => state.Open.Where(payment => payment.IsBehind(nonce));
+
+    private async Task UnblockAsync(ulong nonce, bool isFullPoll, CancellationToken cancellationToken)
+    {
+        if (!QueuedBehind(nonce).Any())
+            return;
+        await state.Siblings.RefreshAsync();
+        if (onChain.FirstUnsignedNonce() != nonce || QueuedBehind(nonce).FirstOrDefault() is not { } queued)
+            return;
+
+        var blocker = state.HoldingFrom(nonce).FirstOrDefault(payment => payment.Nonce == nonce);
+        if (blocker is not null && IsOwn(blocker))
+        {
+            var isDropped = await DropIfAbandonedAsync(blocker, cancellationToken);
+            if (isDropped)
+                blocker = null;
+        }
+
+        // A filler that awaits approvals is replaced once a gap permit covers it: a later payment was approved, or fees have fallen.
+        var triesPermit = blocker is null
+            ? !IsBackingOffAt(nonce) || isFullPoll
+            : isFullPoll && IsOwn(blocker) && IsFillerAwaitingApprovals(blocker);
+        if (triesPermit)
+            blocker = await FillUnderPermitAsync(nonce, queued.Caller, blocker, cancellationToken);
+        if (blocker is null && !IsBackingOffAt(nonce))
+            blocker = await RequestFillerAsync(nonce, queued.Caller, cancellationToken);
+        if (blocker is not null && (blocker.CanBeSent() || blocker.HasEnded()))
+            return;
+        await RecordBlockageAsync(nonce, blocker);
+    }
+
+    private Task RecordBlockageAsync(ulong nonce, Payment? blocker)
+    {
+        var unfilled = _lastRequest?.Refusal is { } refusal ? $"; no transfer of nothing could be ordered for it ({refusal.Detail})" : "";
+        var detail = blocker switch
+        {
+            null => $"waits for the account's next payment, which takes the free nonce {nonce}{unfilled}",
+            _ when !IsOwn(blocker) => $"waits for a payment of another account of this address, which has nonce {nonce}",
+            { State: PaymentState.Unknown } => $"waits for payment {blocker.Id}, which has nonce {nonce} and is unknown",
+            _ => $"waits for payment {blocker.Id}, which has nonce {nonce} and is not signed",
+        };
+        var own = blocker is not null && IsOwn(blocker) ? blocker : null;
+        var blockage = new Blockage(nonce, own?.Id, own?.Batch?.Request ?? own?.Pending()?.RequestId);
+        return state.ChangeAsync([.. QueuedBehind(nonce).Select(payment => (payment, payment.Blocked(blockage, detail)))]);
+    }
+
+    // Drops a payment that its caller was to sign at once. The id is freed, so a caller that returns can repeat the order.
+    private async Task<bool> DropIfAbandonedAsync(Payment payment, CancellationToken cancellationToken)
+    {
+        if (payment is not { IsPrompt: true, State: PaymentState.AwaitsSignature })
+            return false;
+        if (time.GetUtcNow() < (payment.Screening?.Asked ?? payment.Ordered) + CallerTimeout)
+            return false;
+        if (await ((INonceAccount)onChain).MayBePooledAsync(payment.Nonce!.Value, cancellationToken))
+            return false;
+        const string Why = "its caller did not sign it in time, and later payments waited; repeat the order under the same id";
+        var dropped = await dropper.DropPendingAsync(payment, Why, freesId: true, cancellationToken);
+        return dropped.FreesId;
+    }
+
+    // Fills the gap under a later payment's approvals. Returns the payment that has the nonce afterwards, if one is known.
+    private async Task<Payment?> FillUnderPermitAsync(ulong nonce, string caller, Payment? waiting, CancellationToken cancellationToken)
+    {
+        var attempts = _permitAttempts.Nonce == nonce ? _permitAttempts.Count : 0;
+        if (attempts == MaxPermitAttempts)
+            return waiting;
+        if (await FindPermitAsync(nonce, attempts, cancellationToken) is not { } permit)
+            return waiting;
+
+        var order = FillerOrder(nonce, caller);
+        var prepared = await writer.PrepareAsync(order, permit, cancellationToken);
+        if (waiting is not null)
+        {
+            if (prepared.Then(build => build()).Refusal is not null)
+                return waiting;
+            waiting = await dropper.DropPendingAsync(waiting, "a later payment's approvals fill its nonce", cancellationToken);
+            if (waiting.State != PaymentState.Dropped)
+                return waiting;
+            _lastRequest = null;
+        }
+
+        var added = await AddFillerAsync(order.Id, nonce, prepared);
+        if (!added.Is(out var filler, out _))
+            return null;
+        _permitAttempts = (nonce, attempts + 1);
+        return await pipeline.SignAndSendAsync(filler, skipsBackoff: true, cancellationToken);
+    }
+
+    private async Task<GapPermit?> FindPermitAsync(ulong nonce, int attempts, CancellationToken cancellationToken)
+    {
+        var permits = GapPermit.For(nonce, state.UnderWay);
+        if (permits.Count == 0)
+            return null;
+        if (!(await accountTerms.ReadAsync(cancellationToken)).Is(out var terms, out _))
+            return null;
+        permits.RemoveAll(permit => !permit.Holds(terms, time.GetUtcNow()));
+        return permits.Count == 0 ? null : permits[attempts % permits.Count];
+    }
+
+    private async Task<Payment?> RequestFillerAsync(ulong nonce, string caller, CancellationToken cancellationToken)
+    {
+        var order = FillerOrder(nonce, caller);
+        var now = time.GetUtcNow();
+        var prepared = await writer.PrepareAsync(order, permit: null, cancellationToken);
+        var policy = accountTerms.LastPolicyHash;
+        var added = await AddFillerAsync(order.Id, nonce, prepared);
+        _lastRequest = added.Refusal?.Code.IsRetriable() is true ? null : (nonce, now, policy, added.Refusal);
+        if (!added.Is(out var filler, out _))
+            return null;
+        return await pipeline.SignAndSendAsync(filler, skipsBackoff: false, cancellationToken);
+    }
+
+    private OrderPayment FillerOrder(ulong nonce, string caller)
+    {
+        var account = state.Account;
+        var purpose = $"uses up nonce {nonce} of {account.Name}, which later payments wait for";
+        return new OrderPayment($"gap-{nonce}-{account.Payments + 1}", account.Address, "0", caller, Purpose: purpose);
+    }
+
+    private Task<Outcome<Payment>> AddFillerAsync(string id, ulong nonce, Outcome<Func<Outcome<Payment>>> prepared)
+    {
+        return state.AddAsync(id, () => nonces.BuildIfCaughtUp(Build).Then(RequireNonce));
+
+        Outcome<Payment> Build() => prepared.Then(build => build());
+
+        Outcome<Payment> RequireNonce(Payment filler) =>
+            filler.Nonce == nonce ? filler : new Refusal(RefusalCode.GridUnavailable, "a payment has taken the nonce");
+    }
+}

@@ -1,0 +1,10 @@
+using VaultGrid.Grains.Freezes;
+
+namespace VaultGrid.Grains.Wallets;
+
+/// <summary>Makes payments wait while their key is frozen. No deferred nonce is assigned meanwhile, and no policy delay starts.</summary>
+internal sealed class KeyFreezeCheck(FreezeView freezes) : IPaymentCheck
+{
+    public Task<Refusal?> BeforeSigningAsync(SigningCandidate candidate, CancellationToken cancellationToken) =>
+        freezes.CheckAsync(candidate.Version.ReadRequest().Key, default, []).AsTask();
+}

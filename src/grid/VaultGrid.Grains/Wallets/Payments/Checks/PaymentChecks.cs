@@ -1,0 +1,29 @@
+namespace VaultGrid.Grains.Wallets;
+
+/// <summary>Runs an account's checks in the order of <see cref="CheckOrder"/>, and returns the first refusal.</summary>
+internal sealed class PaymentChecks(ImmutableArray<IPaymentCheck> checks) : IPaymentCheck
+{
+    public Task<Refusal?> BeforeOrderAsync(IEnumerable<OrderedTerms> orders, Refusal? draftRefusal) =>
+        FirstRefusalAsync(check => check.BeforeOrderAsync(orders, draftRefusal));
+
+    public Task<Refusal?> BeforeSigningAsync(SigningCandidate candidate, CancellationToken cancellationToken) =>
+        FirstRefusalAsync(check => check.BeforeSigningAsync(candidate, cancellationToken));
+
+    public Task<Refusal?> BeforeNonceAsync(Payment payment) => FirstRefusalAsync(check => check.BeforeNonceAsync(payment));
+
+    public Task<Refusal?> BeforeSubmissionAsync(Payment payment, string hash) =>
+        FirstRefusalAsync(check => check.BeforeSubmissionAsync(payment, hash));
+
+    public Task<Refusal?> BeforeDropAsync(Payment payment) => FirstRefusalAsync(check => check.BeforeDropAsync(payment));
+
+    private async Task<Refusal?> FirstRefusalAsync(Func<IPaymentCheck, Task<Refusal?>> run)
+    {
+        foreach (var check in checks)
+        {
+            if (await run(check) is { } refusal)
+                return refusal;
+        }
+
+        return null;
+    }
+}

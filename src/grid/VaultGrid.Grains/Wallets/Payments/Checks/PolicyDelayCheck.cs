@@ -1,0 +1,46 @@
+using VaultGrid.Model.Json;
+
+namespace VaultGrid.Grains.Wallets;
+
+/// <summary>Starts the delay that the policy imposes on an approved payment, and defers the payment's nonce until the delay ends.</summary>
+internal sealed class PolicyDelayCheck(WalletRequests requests, IChainAccount onChain, AccountState state, TimeProvider time)
+    : IPaymentCheck
+{
+    // Each enclave counts the delay from when it was first asked, in whole seconds of its own clock.
+    private static readonly TimeSpan ClockMargin = TimeSpan.FromSeconds(5);
+
+    public async Task<Refusal?> BeforeSigningAsync(SigningCandidate candidate, CancellationToken cancellationToken)
+    {
+        if (!candidate.NeedsNonce || candidate.Delay <= TimeSpan.Zero)
+            return null;
+        if (candidate.Payment.DelayEnds is null)
+        {
+            var started = await StartDelayAsync(candidate, cancellationToken);
+            if (!started.Is(out var delayed, out var refusal))
+                return refusal;
+            candidate.Payment = delayed;
+        }
+
+        if (candidate.Payment.DelayEnds is not { } end || time.GetUtcNow() >= end)
+            return null;
+        return new Refusal(RefusalCode.PolicyWaiting, $"it is approved, and its permit has it wait until {UtcTime.Format(end)}")
+        {
+            Reason = new(ReasonKind.Delay) { Until = end },
+        };
+    }
+
+    // Enclaves start a delay when they first refuse to sign. The probe has a nonce that the account never reaches, so it can't be mined.
+    private async Task<Outcome<Payment>> StartDelayAsync(SigningCandidate candidate, CancellationToken cancellationToken)
+    {
+        var approved = candidate.Version;
+        var probe = PaymentTerms.Under(approved, approved with { Transaction = ((INonceAccount)onChain).OutOfReach(approved) });
+        var answer = await requests.ExecuteUnderAsync(candidate.Payment, probe, candidate.Approvals, cancellationToken);
+        await requests.WithdrawAsync(candidate.Payment, probe, "it only began a delay", cancellationToken);
+
+        var refusal = answer.Refusal?.ToRefusal();
+        if (refusal is { Code: not RefusalCode.PolicyWaiting } && (refusal.Code.IsRetriable() || refusal.Code == RefusalCode.KeyFrozen))
+            return refusal;
+        var end = time.GetUtcNow() + (refusal?.Code == RefusalCode.PolicyWaiting ? candidate.Delay + ClockMargin : TimeSpan.Zero);
+        return await state.ChangeAsync(candidate.Payment.Id, current => current with { DelayEnds = end });
+    }
+}

@@ -1,0 +1,96 @@
+namespace VaultGrid.Grains.Wallets;
+
+/// <summary>Keeps an account from acting on, or answering from, a database that has fallen behind the replicated ledger.</summary>
+internal sealed class LedgerBarrier(AccountState state, ILedger ledger, PayoutEntries entries)
+{
+    private const int MaxAttempts = 8;
+
+    private readonly Hash256? _key = state.Account.Key;
+
+    // Callers share one attempt. In a queue, each would wait out the time-outs of all earlier callers while the ledger's nodes hang.
+    private readonly SharedCall<Refusal?> _publishing = new();
+
+    /// <summary>True once the account has moved to another key, so that its components must be built anew.</summary>
+    public bool HasKeyChanged => state.Account.Key != _key;
+
+    /// <summary>Reads the ledger unless that was done since the account was last loaded. Returns why commands must wait, or null.</summary>
+    public async Task<Refusal?> CatchUpAsync()
+    {
+        await state.EnsureCurrentAsync();
+        if (await ledger.CatchUpAsync() is { } behind)
+            return behind;
+        return HasKeyChanged ? LedgerRefusals.Stale : null;
+    }
+
+    /// <summary>Reads a majority of the ledger's nodes now, starting from the positions in the database.</summary>
+    public async Task<Refusal?> ReadMajorityAsync()
+    {
+        await state.EnsureCurrentAsync();
+        return await ledger.ReadMajorityAsync();
+    }
+
+    /// <summary>Runs a command, and runs it again if its answer turns out to rest on a database that had lost writes.</summary>
+    /// <param name="command">An idempotent command.</param>
+    /// <param name="meansUnpaid">True for a refusal from which the caller may conclude that its payment was not made.</param>
+    public async Task<Outcome<T>> RunAsync<T>(Func<Task<Outcome<T>>> command, Func<RefusalCode, bool> meansUnpaid)
+        where T : class
+    {
+        for (var attempt = 0; attempt < MaxAttempts; attempt++)
+        {
+            if (await CatchUpAsync() is { } behind)
+                return behind;
+            var generation = state.Generation;
+            var outcome = await command();
+            var shown = outcome.Is(out var answer, out var refusal) ? PaymentsOf(answer) : [];
+            if (refusal.IsStale())
+                continue;
+
+            var publishFailure = await PublishDropsAsync();
+            var saysUnpaid = refusal is null ? shown.Any(state.Account.SaysUnpaid) : meansUnpaid(refusal.Code);
+            if (saysUnpaid)
+            {
+                if (await ReadMajorityAsync() is { } readFailure)
+                    return readFailure;
+            }
+
+            if (state.Generation != generation && (saysUnpaid || shown.Any(payment => payment.IsDroppedOrder())))
+                continue;
+            return shown.Any(state.Account.IsUntold) ? publishFailure ?? LedgerRefusals.Stale : outcome;
+        }
+
+        return LedgerRefusals.Stale;
+    }
+
+    /// <summary>Commits dropped payments to the ledger, then publishes their events: no restore may revive a refunded payment.</summary>
+    public async Task<Refusal?> PublishDropsAsync()
+    {
+        if (state.Account.Untold.IsEmpty)
+            return null;
+        return await _publishing.RunAsync(AppendAndPublishDropsAsync, Freshness.StartedAfterNow);
+    }
+
+    private static ImmutableArray<Payment> PaymentsOf(object answer) =>
+        answer switch
+        {
+            Payment payment => [payment],
+            BatchReport batch => batch.Payouts,
+            _ => [],
+        };
+
+    private async Task<Refusal?> AppendAndPublishDropsAsync()
+    {
+        var dropped = await state.FindDroppedAsync(state.Account.Untold);
+        var dropEntries = new List<WalletNote>();
+        foreach (var payment in dropped)
+            dropEntries.Add(await entries.OfAsync([payment]));
+        var refusal = await ledger.AppendAsync(dropEntries);
+        if (refusal is null)
+        {
+            // The commit that takes a drop off the deferred list also stores the drop's event.
+            var drops = dropped.Select(CommitRules.DropOf).ToHashSet();
+            await state.ChangeAccountAsync(account => account with { Untold = account.Untold.RemoveAll(drops.Contains) });
+        }
+
+        return refusal;
+    }
+}

@@ -1,0 +1,165 @@
+namespace VaultGrid.Grains.Wallets;
+
+/// <summary>
+/// Stores every assignment of a nonce, or of Bitcoin coins, to a payment. A payment gets its nonce at one of three moments:
+/// <list type="number">
+/// <item>Usually when it is ordered: <see cref="AssignAtOrderAsync"/>, or <see cref="BuildIfCaughtUp"/> for batches and fillers.</item>
+/// <item>
+/// If <see cref="PaymentWriter.DefersNonce"/>, once it is approved and passes all checks: <see cref="AssignAfterApprovalAsync"/>.
+/// </item>
+/// <item>If its caller signs and a screener must clear it first, after that verdict: <see cref="AssignAfterScreeningAsync"/>.</item>
+/// </list>
+/// The nonce is the first free one, unless the order names another. It is chosen under the account's lock, and stored before any signing.
+/// </summary>
+internal sealed class NonceAllocator(IChainAccount onChain, AccountState state, PaymentChecks checks, PaymentDropper dropper)
+{
+    private const string TakenBySibling = "another account of this address has just taken the same nonce";
+
+    /// <summary>Serialises the drafting of batches and Bitcoin payments, since each depends on what earlier drafts reserved.</summary>
+    public GrainLock DraftLock { get; } = new();
+
+    // Read under the lock: since the command began, the account may have been reloaded from a database that lost assigned nonces.
+    private bool IsCaughtUp => state.Replica.IsCaughtUp;
+
+    /// <summary>
+    /// Refuses for lack of room. Only replayed payments exceed the limit, until the next poll, so that case is retriable.
+    /// </summary>
+    public Refusal AccountFull(string why) =>
+        new(state.Open.Count > WalletLimits.Open ? RefusalCode.GridUnavailable : RefusalCode.WalletLimit, why)
+        {
+            Reason = ReasonKind.TooManyPayments,
+        };
+
+    /// <summary>Builds payments with free nonces or coins, unless the database may be behind the ledger. Call it under the lock.</summary>
+    public Outcome<T> BuildIfCaughtUp<T>(Func<Outcome<T>> build)
+        where T : notnull => IsCaughtUp ? build() : LedgerRefusals.Stale;
+
+    /// <summary>Stores an order's new payment with its nonce or coins. A payment whose nonce is deferred is stored without one.</summary>
+    public async Task<Outcome<Payment>> AssignAtOrderAsync(
+        OrderPayment order,
+        Func<Outcome<Payment>> build,
+        CancellationToken cancellationToken
+    )
+    {
+        if (UnsignedFiller() is { } filler && TakesNonceOf(filler))
+            await DropFillerAsync(filler, order.Id, cancellationToken);
+
+        Payment? built = null;
+        var added = await state.AddAsync(order.Id, () => BuildIfCaughtUp(BuildWithinLimit));
+        if (!added.Is(out var stored, out _) || !ReferenceEquals(stored, built))
+            return added;
+        return await YieldToSiblingsAsync(stored, cancellationToken);
+
+        bool TakesNonceOf(Payment other) =>
+            order.Nonce is { } wanted ? other.Nonce == (ulong)wanted : build().Is(out var trial, out _) && !trial.GivesWay;
+
+        Outcome<Payment> BuildWithinLimit() => state.Room > 0 ? build().Then<Payment>(payment => built = payment) : AccountFull();
+    }
+
+    /// <summary>Assigns the deferred nonce of an approved payment that has passed all checks, and so can be signed at once.</summary>
+    public async Task<Outcome<Payment>> AssignAfterApprovalAsync(SigningCandidate candidate, CancellationToken cancellationToken)
+    {
+        var payment = candidate.Payment;
+        var prepared = await PrepareDeferredAsync(payment, cancellationToken);
+        if (!prepared.Is(out var draftWithNonce, out var refusal))
+            return refusal;
+
+        var stored = await StoreDeferredAsync(payment, Assign, cancellationToken);
+        if (!stored.Is(out var assigned, out refusal))
+            return refusal;
+        if (assigned.GivesWay && !assigned.HasEnded())
+            return LedgerRefusals.Stale;
+
+        if (!await state.Siblings.HaveNonceOfAsync(assigned))
+            return assigned;
+        await state.ChangeAsync(payment.Id, current => current.Displaced(assigned.Versions[0], candidate.Version));
+        return Contention(TakenBySibling);
+
+        Payment Assign(Payment current) => current.GivesWay ? WithNonce(current, draftWithNonce()) : current;
+    }
+
+    /// <summary>Assigns the deferred nonce of a payment that a screener has cleared, and that its caller is about to sign.</summary>
+    public async Task<Outcome<Payment>> AssignAfterScreeningAsync(
+        Payment payment,
+        Func<Payment, Payment> withNonce,
+        CancellationToken cancellationToken
+    )
+    {
+        var stored = await StoreDeferredAsync(payment, current => current.IsInquiry() ? withNonce(current) : current, cancellationToken);
+        if (!stored.Is(out var assigned, out var refusal))
+            return refusal;
+        if (assigned.IsInquiry())
+            return LedgerRefusals.Stale;
+        return await YieldToSiblingsAsync(assigned, cancellationToken);
+    }
+
+    /// <summary>Queries the chain for a deferred payment. The returned function gives its transaction the first nonce then free.</summary>
+    public async Task<Outcome<Func<Draft>>> PrepareDeferredAsync(Payment payment, CancellationToken cancellationToken)
+    {
+        await state.Siblings.RefreshAsync();
+        return await ((INonceAccount)onChain).PlaceAsync(payment, cancellationToken);
+    }
+
+    /// <summary>Drops a new batch's payouts if another account of the same address has taken one of their nonces meanwhile.</summary>
+    public async Task<Refusal?> YieldToSiblingsAsync(IReadOnlyList<Payment> payouts, string caller, CancellationToken cancellationToken)
+    {
+        if (!state.Siblings.Exist || payouts[0].Nonce is null)
+            return null;
+        await state.Siblings.RefreshAsync();
+        var taken = state.Siblings.Holding(caller).Select(other => other.Nonce).ToHashSet();
+        if (!payouts.Any(payout => taken.Contains(payout.Nonce)))
+            return null;
+
+        const string Why = "another account of this address has just taken one of the batch's nonces; the order may be repeated";
+        foreach (var payout in payouts)
+            await dropper.DropPendingAsync(payout, Why, freesId: true, cancellationToken);
+        return Contention(Why);
+    }
+
+    private static Refusal Contention(string why) => new(RefusalCode.GridUnavailable, why) { Reason = ReasonKind.Contention };
+
+    // A transaction whose nonce differs from the approved draft's is signed as a replacement, under the same approvals.
+    private static Payment WithNonce(Payment payment, Draft draft)
+    {
+        var version = payment.Versions[0];
+        if (!PublicBytes.Equal(draft.Transaction.Span, version.Transaction.Span))
+            version = PaymentTerms.Under(version, version with { Transaction = draft.Transaction });
+        return payment.Placed(draft.Nonce, version);
+    }
+
+    private async Task<Outcome<Payment>> StoreDeferredAsync(
+        Payment payment,
+        Func<Payment, Payment> assign,
+        CancellationToken cancellationToken
+    )
+    {
+        if (await checks.BeforeNonceAsync(payment) is { } refusal)
+            return refusal;
+        if (UnsignedFiller() is { } filler)
+            await DropFillerAsync(filler, payment.Id, cancellationToken);
+        return await state.ChangeAsync(payment.Id, current => IsCaughtUp ? assign(current) : current);
+    }
+
+    private async Task<Outcome<Payment>> YieldToSiblingsAsync(Payment payment, CancellationToken cancellationToken)
+    {
+        if (!await state.Siblings.HaveNonceOfAsync(payment))
+            return payment;
+        const string Why = $"{TakenBySibling}; the order may be repeated";
+        payment = await dropper.DropPendingAsync(payment, Why, freesId: true, cancellationToken);
+        return payment.FreesId ? Contention(Why) : payment;
+    }
+
+    private Payment? UnsignedFiller() =>
+        state.Open.FirstOrDefault(payment => payment is { Order: null, State: PaymentState.AwaitsSignature });
+
+    // A real payment closes a nonce gap as well as a zero-value filler does, and saves the filler's fee.
+    private Task<Payment> DropFillerAsync(Payment filler, string successor, CancellationToken cancellationToken) =>
+        dropper.DropPendingAsync(filler, $"payment {successor} takes its nonce", cancellationToken);
+
+    private Refusal AccountFull() =>
+        AccountFull(
+            state.Open.Count < WalletLimits.Open
+                ? $"the account has {WalletLimits.UnderWay} payments under way; order this one when some are final"
+                : $"the account has {WalletLimits.Open} payments that are in no block; order this one when some are"
+        );
+}

@@ -1,0 +1,145 @@
+using VaultGrid.Grains.Approvals;
+using VaultGrid.Model.Json;
+using static VaultGrid.Grains.Wallets.PaymentPhase;
+
+namespace VaultGrid.Grains.Wallets;
+
+/// <summary>
+/// Drops unsigned transactions, and with its only transaction a payment. The signing request is always closed first: if it turns out to
+/// have been signed, the signature is stored instead.
+/// </summary>
+internal sealed class PaymentDropper(
+    WalletRequests requests,
+    IChainAccount onChain,
+    AccountState state,
+    PaymentChecks checks,
+    SigningResults results,
+    RequestLocks locks
+)
+{
+    /// <summary>True if another site has seen the payment's request and approvals, and so could sign and broadcast it.</summary>
+    public bool MayBeSentElsewhere(Payment payment) =>
+        payment.NeedsRequest() && payment.Versions[0].MayBeSigned && requests.IsAcrossSites(payment.Versions[0]);
+
+    /// <summary>Checks the chain before a drop. If its caller or another site may have broadcast the payment, it becomes unknown.</summary>
+    public async Task<Outcome<Payment>> CheckBeforeDropAsync(Payment payment, CancellationToken cancellationToken)
+    {
+        if (payment.NeedsRequest() && requests.IsAcrossSites(payment.Versions[0]))
+            payment = await results.RecordLostAnswerAsync(payment, payment.Versions[0], cancellationToken);
+        if (payment.Phase() is CallerAwaitsScreening or AwaitsCaller or SpentBeforeCaller || MayBeSentElsewhere(payment))
+        {
+            var synced = await SyncWithChainAsync(payment, cancellationToken);
+            if (!synced.Is(out var current, out var chainFailure))
+                return chainFailure;
+            payment = current;
+        }
+
+        if (await checks.BeforeDropAsync(payment) is { } refusal)
+            return refusal;
+        return payment;
+    }
+
+    /// <summary>Drops a payment's unsigned transaction. The payment's id stays taken.</summary>
+    public Task<Payment> DropPendingAsync(Payment payment, string why, CancellationToken cancellationToken) =>
+        DropPendingAsync(payment, why, freesId: false, cancellationToken);
+
+    /// <summary>Drops a payment's unsigned transaction. If its id is to be freed, a possibly signed payment is left alone.</summary>
+    public async Task<Payment> DropPendingAsync(Payment payment, string why, bool freesId, CancellationToken cancellationToken)
+    {
+        if (payment.Pending() is not { } version)
+            return payment;
+        if (!freesId)
+            return await CloseAndDropAsync();
+
+        // Without the lock, a concurrent poll could find the request closed, and drop the payment without freeing its id.
+        using var held = version.RequestId is { } id ? await locks.TakeAsync(id, cancellationToken) : default;
+        var marked = await results.RecordLostAnswerAsync(payment, version, cancellationToken);
+        if (marked is { Versions: [{ MayBeSigned: true }] })
+            return marked;
+        return await CloseAndDropAsync();
+
+        async Task<Payment> CloseAndDropAsync()
+        {
+            if (version.RequestId is not null)
+            {
+                var withdrawn = await requests.WithdrawAsync(payment, version, why, cancellationToken);
+                if (withdrawn.Value is { } closed && WasSignedOrRejected(closed))
+                    return await results.RecordClosedAsync(payment, version, closed);
+            }
+
+            var dropped = await state.ChangeAsync(payment.Id, current => current.Without(version, why, freesId));
+            await results.CloseOriginalRequestAsync(dropped, cancellationToken);
+            return dropped;
+        }
+    }
+
+    public async Task<Payment> ExpireAsync(Payment payment, PaymentVersion version, CancellationToken cancellationToken)
+    {
+        var lastCheck = await CheckBeforeDropAsync(payment, cancellationToken);
+        if (!lastCheck.Is(out var current, out _))
+            return payment;
+        if (current.State == PaymentState.Unknown)
+            return current;
+        return await DropPendingAsync(
+            payment,
+            $"nobody had signed it when it expired at {UtcTime.Format(version.Expires)}",
+            cancellationToken
+        );
+    }
+
+    /// <summary>Drops a transaction whose signing request a newer policy has invalidated.</summary>
+    public async Task DropSupersededAsync(Payment payment, string why, CancellationToken cancellationToken)
+    {
+        if (await checks.BeforeDropAsync(payment) is not null)
+            return;
+        var version = payment.Pending()!;
+        using var held = await locks.TakeAsync(version.RequestId!.Value, cancellationToken);
+        await results.RecordLostAnswerAsync(payment, version, cancellationToken);
+        var withdrawn = await requests.WithdrawAsync(payment, version, why, cancellationToken);
+        if (withdrawn.Refusal?.ToRefusal().Code.IsRetriable() is true)
+            return;
+        if (withdrawn.Value is { } closed && WasSignedOrRejected(closed))
+            await results.RecordClosedAsync(payment, version, closed);
+        else
+            await state.ChangeAsync(payment.Id, current => current.Superseded(version, why));
+    }
+
+    /// <summary>Drops a payment whose batch or original request was rejected. The caller holds the lock of the payment's request.</summary>
+    public async Task DropRejectedAsync(Payment payment, RequestReport rejected, CancellationToken cancellationToken)
+    {
+        var version = payment.Versions[0];
+        await results.RecordLostAnswerAsync(payment, version, cancellationToken);
+        var own = (await requests.FindStoredAsync(version.RequestId!.Value, cancellationToken)).Report;
+        if (own is { State: RequestState.Open })
+        {
+            var why = payment.Batch is null ? "its request was rejected" : "its batch was rejected";
+            var withdrawn = await requests.WithdrawAsync(payment, version, why, cancellationToken);
+            own = withdrawn.Value;
+        }
+
+        await results.RecordClosedAsync(payment, version, own is { State: RequestState.Done } ? own : rejected);
+    }
+
+    /// <summary>Closes a payment's signing request without dropping the payment. A signature that already exists is stored.</summary>
+    public async Task CloseRequestAsync(Payment payment, string why, CancellationToken cancellationToken)
+    {
+        if (payment.Pending() is not { RequestId: not null } version || payment.IsCarried())
+            return;
+        var withdrawn = await requests.WithdrawAsync(payment, version, why, cancellationToken);
+        if (withdrawn.Value is { State: RequestState.Done } done)
+            await results.RecordClosedAsync(payment, version, done);
+    }
+
+    // A rejection outranks a cancellation: it hides whether an earlier attempt lost a signature, so no caller may free the id.
+    private static bool WasSignedOrRejected(RequestReport report) => report.State == RequestState.Done || report.IsRejected();
+
+    private async Task<Outcome<Payment>> SyncWithChainAsync(Payment payment, CancellationToken cancellationToken)
+    {
+        var lookup = await onChain.LookAsync(cancellationToken);
+        if (!lookup.Is(out var find, out var refusal))
+            return refusal;
+        if (await find(payment) is not ({ } sighting and not Sighting.Unanswered))
+            return new Refusal(RefusalCode.ChainUnavailable, "the blockchain nodes don't say whether its signer has sent it");
+        return await state.ChangeAsync(payment.Id, current => current.Awaits(payment.Versions[0]) ? current.After(sighting) : current);
+    }
+}

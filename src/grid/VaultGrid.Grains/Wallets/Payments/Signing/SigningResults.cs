@@ -1,0 +1,113 @@
+using VaultGrid.Crypto.Bitcoin;
+using VaultGrid.Grains.Approvals;
+using VaultGrid.Model.Rules;
+
+namespace VaultGrid.Grains.Wallets;
+
+/// <summary>Stores on a payment the result of its signing request: a signature, a reason to wait, or a final refusal.</summary>
+internal sealed class SigningResults(WalletRequests requests, IChainAccount onChain, AccountState state, PaymentChecks checks)
+{
+    /// <summary>Stores why an unsigned transaction is waiting.</summary>
+    public Task<Payment> RecordWaitAsync(Payment payment, PaymentVersion version, Refusal why) =>
+        state.ChangeAsync(payment.Id, current =>
+            current.Awaits(version) ? current.WaitingFor(LimitAdvice.ForExpiry(why, version.Expires)) : current
+        );
+
+    /// <summary>Stores why signing failed, and whether a signature may exist nevertheless.</summary>
+    public async Task<Payment> RecordFailedAttemptAsync(Payment payment, PaymentVersion version, Refused refused)
+    {
+        if (MayBeSignedDespite(refused, version))
+            await MarkPossiblySignedAsync(payment, version);
+        return await RecordWaitAsync(payment, version, refused.ToRefusal());
+    }
+
+    /// <summary>Marks a payment as possibly signed if any caller's last attempt at its request may have lost a signature.</summary>
+    public async Task<Payment> RecordLostAnswerAsync(Payment payment, PaymentVersion version, CancellationToken cancellationToken)
+    {
+        if (version.RequestId is { } id)
+        {
+            var record = await requests.FindStoredAsync(id, cancellationToken);
+            if (record.Report?.Refusal is { } refused && MayBeSignedDespite(refused, version))
+                return await MarkPossiblySignedAsync(payment, version);
+        }
+
+        return await state.GetAsync(payment.Id);
+    }
+
+    /// <summary>Stores a closed request's signature, or else drops its transaction once the checks allow that.</summary>
+    public async Task<Payment> RecordClosedAsync(Payment payment, PaymentVersion version, RequestReport report)
+    {
+        if (report.State == RequestState.Done)
+            return await RecordDoneAsync(payment, version, report);
+        if (await checks.BeforeDropAsync(payment) is { } refusal)
+            return await RecordWaitAsync(payment, version, refusal);
+        return await RecordUnsignedAsync(payment, version, report);
+    }
+
+    /// <summary>Stores a verified signature. The client's signed call is kept too if it authorises fillers for nonce gaps.</summary>
+    public Task<Payment> RecordSignatureAsync(Payment payment, PaymentVersion signed, ReadOnlyMemory<byte> call = default) =>
+        state.ChangeAsync(payment.Id, current =>
+        {
+            var next = current.WithSignature(signed, version => ((INonceAccount)onChain).NonceOf(version));
+            return current.Awaits(signed) && GapPermit.IsCallFor(current, call) ? GapPermit.Keep(next, call) : next;
+        });
+
+    /// <summary>Closes the request that approvers saw, once its payment was signed or dropped with another nonce.</summary>
+    public async Task CloseOriginalRequestAsync(Payment payment, CancellationToken cancellationToken)
+    {
+        // Executing the original request now signs nothing, and only copies the payment's outcome.
+        if (payment.RenumberedFrom() is { } original && !payment.NeedsRequest())
+            await requests.ExecuteAsync(original, cancellationToken);
+    }
+
+    private static bool MayBeSignedWithOtherNonce(Refused? refused, PaymentVersion version) =>
+        refused?.ToRefusal().Code == RefusalCode.RequestConflict && version.ReadRequest().Keepers is not null;
+
+    // A signer returns either the whole signed transaction, or separate signatures that must be assembled.
+    private static ReadOnlyMemory<byte> SignedBytesOf(PaymentVersion version, RequestReport report)
+    {
+        if (report.Signature is { Transaction.IsEmpty: false } whole)
+            return whole.Transaction;
+        var request = version.ReadRequest();
+        KeySignature[] signatures = [.. report.Signatures.Select(part => new KeySignature(part.PublicKey, part.Signature))];
+        var assembled = request.Algorithm.Family()!.Assemble(request.Subject, request.Path, version.Transaction.Span, signatures);
+        return assembled.Is(out var signed, out _) ? signed : default;
+    }
+
+    // A transient failure may hide a lost signature. And no refusal proves that the key's holders at another site didn't sign.
+    private bool MayBeSignedDespite(Refused refused, PaymentVersion version) =>
+        refused.ToRefusal().Code.IsRetriable() || requests.IsAcrossSites(version) || MayBeSignedWithOtherNonce(refused, version);
+
+    private Task<Payment> MarkPossiblySignedAsync(Payment payment, PaymentVersion version) =>
+        state.ChangeAsync(payment.Id, current => current.Awaits(version) ? current.PerhapsSigned() : current);
+
+    private Task<Payment> RecordDoneAsync(Payment payment, PaymentVersion version, RequestReport report)
+    {
+        if (onChain.Verify(version, SignedBytesOf(version, report).Span) is { } signed)
+            return RecordSignatureAsync(payment, signed);
+        return state.ChangeAsync(payment.Id, current =>
+            current.Without(version, $"request {report.RequestId} did not sign this transaction")
+        );
+    }
+
+    private Task<Payment> RecordUnsignedAsync(Payment payment, PaymentVersion version, RequestReport report)
+    {
+        if (report.State == RequestState.Refused && report.Refusal!.ToRefusal().Code == RefusalCode.PolicySuperseded)
+            return state.ChangeAsync(payment.Id, current =>
+                (current.Awaits(version) && requests.IsAcrossSites(version) ? current.PerhapsSigned() : current).Superseded(version)
+            );
+
+        if (report.IsRejected())
+        {
+            // One wrong payout gets a whole batch rejected, so the ids are freed for a new batch, unless another site may have signed.
+            var freesId = payment.Batch is not null && (payment.NeedsBatch() || !requests.IsAcrossSites(version));
+            return state.ChangeAsync(payment.Id, current => current.Rejected(version, report.Refusal!.Detail, freesId));
+        }
+
+        var why = RequestDecisions.WhyClosed(report)!.Detail;
+        var mayBeSigned = MayBeSignedWithOtherNonce(report.Refusal, version);
+        return state.ChangeAsync(payment.Id, current =>
+            (mayBeSigned && current.Awaits(version) ? current.PerhapsSigned() : current).Without(version, why)
+        );
+    }
+}

@@ -1,0 +1,51 @@
+namespace VaultGrid.Grains.Wallets;
+
+/// <summary>
+/// Decides when a signing request is tried again. A request that must wait is parked, and most polls skip it: an approval or a rejection
+/// wakes the account anyway.
+/// </summary>
+internal sealed class SigningSchedule
+{
+    // Parked requests are still read round-robin, in case a wake-up was lost or time alone has ended the wait.
+    private const int ParkedReadsPerPoll = 4;
+
+    // Each attempt that an enclave refuses, such as for a delay or a spending limit, adds a line to its audit log.
+    private static readonly TimeSpan EnclaveBackoff = TimeSpan.FromMinutes(1);
+
+    // The silo itself refuses a frozen key or held funds, so those retries are cheap.
+    private static readonly TimeSpan SiloBackoff = TimeSpan.FromSeconds(5);
+
+    // Each parked request's position in the round-robin; the lowest is read next.
+    private Dictionary<RequestId, long> _parked = [];
+    private long _lastPosition;
+
+    public static bool IsBackingOff(RequestReport? report, DateTimeOffset now) =>
+        report?.Refusal?.ToRefusal() is { } refusal && !refusal.Code.IsRetriable() && now.IsWithin(BackoffAfter(refusal), report.Changed);
+
+    /// <summary>True if a refused transaction may still be signed later under the same approvals.</summary>
+    public static bool IsTemporary(Refusal refusal) => refusal.Code.IsRetriable() || refusal.Hold == SigningHold.Deferred;
+
+    public void Park(RequestId request) => _parked[request] = ++_lastPosition;
+
+    public void Unpark(RequestId request) => _parked.Remove(request);
+
+    public List<Payment> TakeDue(IEnumerable<Payment> underWay, DateTimeOffset now)
+    {
+        var isParked = underWay.Where(payment => payment.Pending() is not null).ToLookup(IsParked);
+        _parked = isParked[true].Select(IdOf).Distinct().ToDictionary(id => id, id => _parked[id]);
+        var inTurn = isParked[true].OrderBy(payment => _parked[IdOf(payment)]).Take(ParkedReadsPerPoll).ToList();
+        inTurn.ForEach(payment => Park(IdOf(payment)));
+        return [.. isParked[false].Concat(inTurn).OrderBy(payment => payment.Number)];
+
+        bool IsParked(Payment payment) =>
+            payment.Phase() is not PaymentPhase.Included
+            && payment.Pending() is { RequestId: { } id } version
+            && now <= version.Expires
+            && _parked.ContainsKey(id);
+
+        static RequestId IdOf(Payment payment) => payment.Pending()!.RequestId!.Value;
+    }
+
+    private static TimeSpan BackoffAfter(Refusal refusal) =>
+        refusal.Reason?.Kind is ReasonKind.Frozen or ReasonKind.FundsHeld or ReasonKind.DepositsUnread ? SiloBackoff : EnclaveBackoff;
+}

@@ -1,0 +1,12 @@
+namespace VaultGrid.Grains.Wallets;
+
+/// <summary>Defers a payment's nonce until the screener that the policy requires has recently cleared the payment.</summary>
+internal sealed class ScreenerCheck(WalletRequests requests, PaymentScreening screening) : IPaymentCheck
+{
+    public async Task<Refusal?> BeforeSigningAsync(SigningCandidate candidate, CancellationToken cancellationToken)
+    {
+        if (!candidate.NeedsNonce)
+            return null;
+        return await screening.RequireVerdictAsync(candidate.Payment, requests.ApproversOf(candidate.Approvals), cancellationToken);
+    }
+}
