@@ -23,7 +23,11 @@ internal sealed record Allowance(string Name, string Page, string Words)
         "within a minute of the lift"
     );
     public static readonly Allowance KeeperIsDown = new(nameof(KeeperIsDown), Payments, "Bring them back, or cancel");
-    public static readonly Allowance PolicyAtOneNode = new(nameof(PolicyAtOneNode), "docs/more/keys.md", "the others would sign by older rules");
+    public static readonly Allowance PolicyAtOneNode = new(
+        nameof(PolicyAtOneNode),
+        "docs/more/keys.md",
+        "the others would sign by older rules"
+    );
     public static readonly Allowance UnknownAfterRestore = new(
         nameof(UnknownAfterRestore),
         Payments,

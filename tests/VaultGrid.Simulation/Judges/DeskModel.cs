@@ -19,7 +19,8 @@ internal sealed class DeskModel(Scene scene, Desk desk)
 
     private Business Business => scene.Business!;
 
-    private bool MayLackKeeper => desk.Estate.HasFormerHolders || desk.Estate.Enclaves.Any(node => !node.IsMember || !node.Awake.IsCompleted);
+    private bool MayLackKeeper =>
+        desk.Estate.HasFormerHolders || desk.Estate.Enclaves.Any(node => !node.IsMember || !node.Awake.IsCompleted);
 
     public DailyTotal? TotalOf(Asset asset, bool isOwnCall)
     {

@@ -81,8 +81,7 @@ internal sealed partial class ChainWatcher
         return deposits.Count > 0;
     }
 
-    private Task<Refusal?> AdvanceRescanAsync(Rescan rescan, ulong next, BlockVisit visit) =>
-        ChangeAsync(visit, change =>
+    private Task<Refusal?> AdvanceRescanAsync(Rescan rescan, ulong next, BlockVisit visit) => ChangeAsync(visit, change =>
         {
             Advance(change, rescan, next);
             return Task.FromResult(true);
