@@ -62,6 +62,21 @@ public sealed class LedgerRulesTests
     }
 
     [Fact]
+    public void A_reconfiguration_waits_only_if_it_gains_nothing_but_vacancies()
+    {
+        var old = ConfigurationOf(1, 2, 3);
+
+        Assert.True(Reconfiguration.IsPremature([old], WithVacancy(1, 2)));
+        Assert.True(Reconfiguration.IsPremature([old], WithVacancy(1, 2, 3)));
+        Assert.False(Reconfiguration.IsPremature([old], WithVacancy(1, 4)));
+        Assert.False(Reconfiguration.IsPremature([old], ConfigurationOf(3, 2, 1)));
+        Assert.False(Reconfiguration.IsPremature([ConfigurationOf(1, 2, 3, 4)], WithVacancy(1, 2)));
+        Assert.False(Reconfiguration.IsPremature([old, WithVacancy(1, 2)], WithVacancy(1, 2)));
+
+        static Roster WithVacancy(params int[] voters) => new(ConfigurationOf(voters).Seats.Add(new(Node(9), Label: 0)));
+    }
+
+    [Fact]
     public void A_silent_holder_keeps_its_newest_label()
     {
         var announced = new Roster([new(Node(2), Label: 20)]);

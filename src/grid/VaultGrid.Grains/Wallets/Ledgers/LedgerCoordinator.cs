@@ -205,7 +205,7 @@ internal sealed class LedgerCoordinator(
         }
 
         var target = Reconfiguration.Target(nodes, files, State.Rosters);
-        var isTargetReady = Quorum.IsMajority(files.Count(IsCaughtUp), nodes.Length);
+        var isTargetReady = Quorum.IsMajority(files.Count(IsCaughtUp), nodes.Length) && !Reconfiguration.IsPremature(State.Rosters, target);
         var reconfigures = isTargetReady && Reconfiguration.NextStep(State.Rosters, target) is not null;
         if (reconfigures)
         {

@@ -12,6 +12,16 @@ internal static class Reconfiguration
             _ => null,
         };
 
+    /// <summary>
+    /// True if the target only adds vacancies, or trades voters for them. Each majority of such a target is already a majority of the
+    /// current configuration, so reconfiguring before a new node answers would only cost fault tolerance.
+    /// </summary>
+    public static bool IsPremature(ImmutableArray<Roster> current, Roster target) =>
+        current is [var only]
+        && target.Seats.Length >= only.Seats.Length
+        && target.Seats.Except(only.Seats).ToList() is [_, ..] added
+        && added.TrueForAll(voter => voter.Label == 0);
+
     /// <summary>True if the change enters or leaves a joint configuration.</summary>
     public static bool IsStep(ImmutableArray<Roster> current, ImmutableArray<Roster> next) =>
         (current, next) switch
