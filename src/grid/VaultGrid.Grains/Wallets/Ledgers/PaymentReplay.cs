@@ -14,7 +14,7 @@ internal sealed class PaymentReplay(IWalletStore store, AccountState state, ICha
     public IReadOnlyCollection<Payment> Changed => _changed.Values;
 
     /// <summary>The ids that entries have changed. The other changed payments were displaced, and their drops still need entries.</summary>
-    public HashSet<string> Noted { get; } = [];
+    public HashSet<string> ReplayedIds { get; } = [];
 
     /// <summary>The earlier state of the changed payments that were waiting for a signature, whose requests must be closed.</summary>
     public List<Payment> Overruled { get; } = [];
@@ -30,9 +30,13 @@ internal sealed class PaymentReplay(IWalletStore store, AccountState state, ICha
             // Payouts that share a transaction end together.
             if (stored is { Batch.Carrier: not null } && stored.Batch != next.Batch)
                 DropAndFreeId(stored);
-            var number = stored?.Ordered == next.Ordered ? stored.Number : await NumberAsync(next.Number);
+            long number;
+            if (stored?.Ordered == next.Ordered)
+                number = stored.Number;
+            else
+                number = await ReserveNumberAsync(next.Number);
             Put(stored, next with { Account = state.Account.Name, Id = stored?.Id ?? next.Id, Number = number });
-            Noted.Add(stored?.Id ?? next.Id);
+            ReplayedIds.Add(stored?.Id ?? next.Id);
         }
 
         var sent = Changed.Where(payment => payment.State != PaymentState.Dropped).ToList();
@@ -51,7 +55,7 @@ internal sealed class PaymentReplay(IWalletStore store, AccountState state, ICha
             if (ReplayRules.AfterSettlement(stored, logged) is not { } next)
                 continue;
             Put(stored, next);
-            Noted.Add(next.Id);
+            ReplayedIds.Add(next.Id);
         }
     }
 
@@ -79,7 +83,7 @@ internal sealed class PaymentReplay(IWalletStore store, AccountState state, ICha
     }
 
     // A payment keeps its number where that is free, since a batch finds its payouts by their numbers.
-    private async Task<long> NumberAsync(long logged)
+    private async Task<long> ReserveNumberAsync(long logged)
     {
         var isTaken = _numbers.Contains(logged) || (logged <= state.Account.Payments && await IsStoredAsync(logged));
         var number = isTaken ? _highest + 1 : logged;

@@ -41,7 +41,7 @@ internal sealed class AccountReplay(
             await external.ApplyAsync(explanation);
         await externalCheck.ReviewAlarmAsync();
         var sent = replay.Changed.Count(payment => payment.State != PaymentState.Dropped);
-        return new RecoveredAccountReport(state.Account.Name, sent, replay.Noted.Count - sent, Addresses: 0);
+        return new RecoveredAccountReport(state.Account.Name, sent, replay.ReplayedIds.Count - sent, Addresses: 0);
     }
 
     // The journal that release 0.4.0 wrote has transactions' hashes, but no signed bytes.

@@ -71,7 +71,7 @@ internal sealed class ReplayCommits(IWalletStore store, IChainAccount onChain, A
         var next = state.ChangeOf(changed).Account;
         if (changed.Where(payment => !payment.LostEnds.IsEmpty && !payment.HasEnded()).Min(payment => payment.Nonce) is { } reopened)
             next = next with { FinalNonces = Math.Min(next.FinalNonces, reopened) };
-        var isStored = await access.TryCommitAsync(new(next, changed) { Noted = replay.Noted });
+        var isStored = await access.TryCommitAsync(new(next, changed) { Noted = replay.ReplayedIds });
         state.AdvanceGeneration();
         return isStored ? replay : throw new InconsistentStateException($"The account '{state.Account.Name}' changed during a replay.");
     }
