@@ -1,7 +1,6 @@
 using System.Globalization;
 using VaultGrid.Crypto.Ethereum;
 using VaultGrid.Grains.Wallets;
-using VaultGrid.Model.Rules;
 using static VaultGrid.Client.PaymentStates;
 
 namespace VaultGrid.Grains.Tests.Wallets;

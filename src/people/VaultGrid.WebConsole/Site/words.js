@@ -4,9 +4,9 @@ export const phaseOf = ({ phase }) => (phase === 'held' ? 'suspended' : phase);
 
 export const shareStateOf = ({ state }) => ({ held: 'has its share', missing: 'lacks its share' })[state] ?? state;
 
-/** What a payment waits for, or why it ended. The wallet calls a signed payment before it "held up". */
+/** What a payment waits for, or why it ended. An earlier payment that the wallet calls "held up" is "stuck" here. */
 export function detailOf({ detail, reason, blockedBy }) {
-  if (reason?.name !== 'earlier-payment' || blockedBy) return detail;
+  if (reason?.name !== 'earlier-payment' || reason.nonce === undefined || blockedBy) return detail;
   const earlier = reason.payment ? `payment ${reason.payment}` : 'a payment of another account of this address';
   return `waits for ${earlier}, which has nonce ${reason.nonce} and is stuck`;
 }

@@ -117,7 +117,7 @@ public sealed class PaymentMovesTests
             PaymentTrigger.Outbid => [one => one.Outbid(Receipt.Hash, Unsigned), one => one.Outbid(Receipt.Hash, Requested)],
             PaymentTrigger.Offered => Enum.GetValues<SendVerdict>()
                 .Select(Decision (verdict) => one => one.AfterSending(one.LastSigned()!, new SendAnswer(verdict, "a node's words"))),
-            PaymentTrigger.Blocked => [one => one.Blocked(new Blockage(1, null, null), "a gap")],
+            PaymentTrigger.Blocked => [one => one.Blocked(new Blockage(1, null, null), "a gap", ReasonKind.NonceGap)],
             PaymentTrigger.Mined =>
             [
                 one => one.After(new Sighting.InBlock(one.Versions[0], Receipt, IsFinal: false)),

@@ -84,7 +84,7 @@ public enum ReasonKind
     /// <summary>The payment waits for its caller to repeat the order or bring the signature.</summary>
     CallerSignature,
 
-    /// <summary>A payment with a lower nonce must go first. Facts: <c>nonce</c>, and <c>payment</c> if of the same account.</summary>
+    /// <summary>Another payment must go first, for its lower nonce or its change. Facts: <c>payment</c>, <c>nonce</c>.</summary>
     EarlierPayment,
 
     /// <summary>A lower nonce is still unused. The account's next payment takes that nonce. Fact: <c>nonce</c>.</summary>
@@ -93,7 +93,7 @@ public enum ReasonKind
     /// <summary>The signed transaction offers a lower fee than blocks demand now. A speed-up ends the wait sooner.</summary>
     Underpriced,
 
-    /// <summary>The blockchain nodes have not accepted the signed transaction, and the wallet sends it again.</summary>
+    /// <summary>The blockchain nodes have refused or lost the signed transaction, and the wallet sends it again.</summary>
     BroadcastFailed,
 
     /// <summary>A speed-up or cancellation failed, and the earlier transaction still waits for a block.</summary>
@@ -102,7 +102,10 @@ public enum ReasonKind
     /// <summary>Another transaction has spent the payment's nonce or coins, in a block that is not final yet.</summary>
     Displaced,
 
-    /// <summary>Nothing is wrong: the payment is on its way into a final block.</summary>
+    /// <summary>The payment spends a coin whose transaction has lost its block. Somebody must send that transaction again.</summary>
+    InputReorged,
+
+    /// <summary>Nothing holds the payment up on its way into a final block.</summary>
     InProgress,
 
     /// <summary>The cluster belongs to another site, which the caller must ask.</summary>

@@ -74,6 +74,7 @@ public static class ReasonKinds
             ReasonKind.BroadcastFailed => new("broadcast-failed", Remedies.Retry),
             ReasonKind.NotReplaced => new("not-replaced", Remedies.Time),
             ReasonKind.Displaced => new("displaced", Remedies.Time),
+            ReasonKind.InputReorged => new("input-reorged", Remedies.Person),
             ReasonKind.InProgress => new("in-progress", Remedies.Time),
             ReasonKind.OtherSite => new("other-site", Remedies.Nothing),
             ReasonKind.SiteRevocationsStale => new("site-revocations-stale", Remedies.Person),

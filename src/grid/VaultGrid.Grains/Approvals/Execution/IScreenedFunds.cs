@@ -21,8 +21,6 @@ internal interface IScreenedFunds
 /// <param name="IsWaived">True where the quorum has approved it with the <see cref="ScreeningWaiver"/>.</param>
 internal sealed record Spending(SignRequest Request, RequestReport Report, KeyPolicy Policy, SigningReading Reading, bool IsWaived)
 {
-    private const string Behind = "deposits are screened, and";
-
     /// <summary>True for a replacement or a gap's filler, which enclaves keep within the fee that its request names.</summary>
     public bool IsCovered => ReplacementDocument.Is(Report.Request.Span);
 
@@ -39,10 +37,8 @@ internal sealed record Spending(SignRequest Request, RequestReport Report, KeyPo
         NotYet($"the watcher has read only to block {block}: see 'vaultgrid wallet watch', and ask again");
 
     /// <summary>Refuses what can't be told now.</summary>
-    public static Refusal NotYet(string why) => new(RefusalCode.ScreeningWaits, $"{Behind} {why}") { Reason = ReasonKind.DepositsUnread };
-
-    /// <summary>True for the text of such a refusal.</summary>
-    public static bool IsNotYet(string detail) => detail.StartsWith(Behind, StringComparison.Ordinal);
+    public static Refusal NotYet(string why) =>
+        new(RefusalCode.ScreeningWaits, $"deposits are screened, and {why}") { Reason = ReasonKind.DepositsUnread };
 
     /// <summary>Refuses as <see cref="Unjudged"/> does, unless the quorum has waived that.</summary>
     public Refusal? Doubt(string why) => IsWaived ? null : Unjudged(why);

@@ -114,7 +114,7 @@ internal abstract record Sighting
     private Sighting() { }
 
     /// <summary>It is in no block, and may still get into one. The hindrance is what keeps it out, where that is known.</summary>
-    public sealed record Nowhere(string? Hindrance = null) : Sighting;
+    public sealed record Nowhere(string? Hindrance = null, RefusalReason? Reason = null) : Sighting;
 
     /// <summary>The nodes did not answer a question about it.</summary>
     public sealed record Unanswered(Refusal Refusal) : Sighting;

@@ -86,7 +86,8 @@ internal sealed class GapFiller(
         };
         var own = blocker is not null && IsOwn(blocker) ? blocker : null;
         var blockage = new Blockage(nonce, own?.Id, own?.Batch?.Request ?? own?.Pending()?.RequestId);
-        return state.ChangeAsync([.. QueuedBehind(nonce).Select(payment => (payment, payment.Blocked(blockage, detail)))]);
+        var kind = blocker is null ? ReasonKind.NonceGap : ReasonKind.EarlierPayment;
+        return state.ChangeAsync([.. QueuedBehind(nonce).Select(payment => (payment, payment.Blocked(blockage, detail, kind)))]);
     }
 
     // Drops a payment that its caller was to sign at once. The id is freed, so a caller that returns can repeat the order.

@@ -33,7 +33,11 @@ internal static class PaymentDecisions
     {
         var verdicts = screening.Verdicts.Select(verdict => verdict with { Certificate = default, Signature = default });
         var screened = payment with { Screening = screening with { Verdicts = [.. verdicts] } };
-        return screened with { Detail = screening.Hindrance()?.Detail ?? DetailOfCleared(screened) };
+        if (screening.Hindrance() is { } uncleared)
+            return screened.WaitingFor(uncleared);
+        if (screened.IsInquiry())
+            return screened with { Detail = "it is cleared: repeat the order to sign it", Reason = ReasonKind.CallerSignature };
+        return screened.WaitingForSigner();
     }
 
     /// <summary>An approved payment that gave way takes a nonce, with the transaction that has it.</summary>
@@ -52,6 +56,7 @@ internal static class PaymentDecisions
             IsPrompt = true,
             Screening = null,
             Detail = WaitsForCaller,
+            Reason = ReasonKind.CallerSignature,
         };
 
     /// <summary>Another account of its address took the same nonce, so it gives way again as it was approved.</summary>
@@ -83,8 +88,8 @@ internal static class PaymentDecisions
     {
         if (payment.Phase() is not (PaymentPhase.AwaitsNode or PaymentPhase.Sent) || payment.Versions[^1].Hash != replaced)
             return payment;
-        var waits = next.RequestId is null ? WaitsForCaller : WaitsForApprovals;
-        return payment with { Versions = payment.Versions.Add(next), Detail = $"its replacement {waits}" };
+        var (waits, reason) = SignerWait(callerSigns: next.RequestId is null);
+        return payment with { Versions = payment.Versions.Add(next), Detail = $"its replacement {waits}", Reason = reason };
     }
 
     /// <summary>True where it is signed, and this nonce must be used before a block can take it.</summary>
@@ -92,11 +97,12 @@ internal static class PaymentDecisions
         payment.Nonce > nonce && payment.Phase() is PaymentPhase.AwaitsNode or PaymentPhase.Sent;
 
     /// <summary>A nonce has no signed transaction. A payment behind it is sent again once it has.</summary>
-    public static Payment Blocked(this Payment payment, Blockage blockage, string why)
+    public static Payment Blocked(this Payment payment, Blockage blockage, string why, ReasonKind kind)
     {
         if (!payment.IsBehind(blockage.Nonce))
             return payment;
-        return payment with { State = PaymentState.AwaitsNode, Detail = why, BlockedBy = blockage };
+        var reason = new RefusalReason(kind) { Payment = blockage.Payment, Nonce = (long)blockage.Nonce };
+        return payment with { State = PaymentState.AwaitsNode, Detail = why, Reason = reason, BlockedBy = blockage };
     }
 
     /// <summary>A person ends a payment of which nobody can tell whether it was paid.</summary>
@@ -128,7 +134,12 @@ internal static class PaymentDecisions
         if (!payment.Awaits(version))
             return payment;
         if (payment.Versions.Length > 1)
-            return payment with { Versions = payment.Versions[..^1], Detail = $"it was not replaced: {why}" };
+            return payment with
+            {
+                Versions = payment.Versions[..^1],
+                Detail = $"it was not replaced: {why}",
+                Reason = ReasonKind.NotReplaced,
+            };
         var mayBePaid = payment.State == PaymentState.Unknown || payment.Versions[0].MayBeSigned;
         return payment.Dropped(why, freesId && !mayBePaid, isAbandoned: mayBePaid);
     }
@@ -179,11 +190,13 @@ internal static class PaymentDecisions
                 : payment with
                 {
                     Detail = $"no blockchain node answers that it has it; the same transaction is sent again ({answer.Detail})",
+                    Reason = ReasonKind.BroadcastFailed,
                 },
             _ => payment with
             {
                 State = PaymentState.AwaitsNode,
                 Detail = $"the blockchain nodes don't take it now, and it is sent again: {answer.Detail}",
+                Reason = ReasonKind.BroadcastFailed,
             },
         };
     }
@@ -198,6 +211,7 @@ internal static class PaymentDecisions
                 Receipt = found.Receipt,
                 Moves = found.Moves.SequenceEqual(payment.Moves) ? payment.Moves : found.Moves,
                 Detail = found.Failure,
+                Reason = found is { Failure: not null, IsFinal: false } ? ReasonKind.InProgress : null,
                 Hindrance = null,
             },
             Sighting.Spent => payment.InDoubt(
@@ -206,10 +220,11 @@ internal static class PaymentDecisions
                     : "its nonce or coins are spent, and the blockchain nodes show none of its transactions; "
                         + "find out whether it was paid before you order it again: see 'vaultgrid wallet strangers'"
             ),
-            Sighting.Nowhere nowhere => payment.Missing() with { Hindrance = nowhere.Hindrance },
+            Sighting.Nowhere nowhere => payment.Missing() with { Hindrance = nowhere.Hindrance, HindranceReason = nowhere.Reason },
             Sighting.Unanswered unanswered => payment with
             {
                 Hindrance = $"the blockchain nodes don't say where it stands ({unanswered.Refusal.Detail})",
+                HindranceReason = ReasonKind.ChainUnavailable,
             },
             _ => throw new InvalidOperationException("An unlisted sighting."),
         };
@@ -253,7 +268,9 @@ internal static class PaymentDecisions
         {
             State = carrier.State,
             Detail = carrier.Detail,
+            Reason = carrier.Reason,
             Hindrance = carrier.Hindrance,
+            HindranceReason = carrier.HindranceReason,
             Versions = [.. carrier.WithoutBytes().Versions.Select(version => version with { MaxFee = 0, FeeCeiling = 0 })],
             Receipt = carrier.Receipt is { } receipt ? receipt with { Fee = 0 } : null,
             FreesId = carrier.FreesId,
@@ -263,12 +280,14 @@ internal static class PaymentDecisions
             Changed = carrier.Changed,
         };
 
-    private static string DetailOfCleared(Payment payment)
+    private static Payment WaitingForSigner(this Payment payment)
     {
-        if (payment.IsInquiry())
-            return "it is cleared: repeat the order to sign it";
-        return payment.NeedsCaller() ? WaitsForCaller : WaitsForApprovals;
+        var (detail, reason) = SignerWait(payment.NeedsCaller());
+        return payment with { Detail = detail, Reason = reason };
     }
+
+    private static (string Detail, ReasonKind Reason) SignerWait(bool callerSigns) =>
+        callerSigns ? (WaitsForCaller, ReasonKind.CallerSignature) : (WaitsForApprovals, ReasonKind.ApprovalsMissing);
 
     private static Payment Dropped(this Payment payment, string why, bool freesId, bool isAbandoned) =>
         payment with
@@ -283,10 +302,9 @@ internal static class PaymentDecisions
         payment.Phase() switch
         {
             PaymentPhase.Included => payment.Unmined("the chain has lost its block; it is sent again"),
-            PaymentPhase.SpentBeforeCaller or PaymentPhase.SpentBeforeRequest => payment with
+            PaymentPhase.SpentBeforeCaller or PaymentPhase.SpentBeforeRequest => payment.WaitingForSigner() with
             {
                 State = PaymentState.AwaitsSignature,
-                Detail = payment.NeedsCaller() ? WaitsForCaller : WaitsForApprovals,
             },
             PaymentPhase.Unknown => payment.Unmined(null),
             PaymentPhase.Sent when !payment.CanBeSent() => payment.Unmined(null),
@@ -302,6 +320,7 @@ internal static class PaymentDecisions
                 Receipt = null,
                 Moves = [],
                 Detail = detail,
+                Reason = detail is null ? null : ReasonKind.BroadcastFailed,
             }
             : payment.InDoubt(
                 "it is in no block, and the wallet has only its hash; wait, have a blockchain node send it again, or give it up"

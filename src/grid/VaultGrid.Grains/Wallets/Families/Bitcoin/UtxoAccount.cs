@@ -124,6 +124,9 @@ internal sealed partial class UtxoAccount(
         return new Func<Outcome<Draft>>(() =>
             Reserved(transfer.Caller).Overlaps(inputs) || HasLostParent(inputs, terms.Parents)
                 ? new Refusal(RefusalCode.GridUnavailable, "another payment has just taken the same coins; the order may be repeated")
+                {
+                    Reason = ReasonKind.Contention,
+                }
                 : draft
         );
     }

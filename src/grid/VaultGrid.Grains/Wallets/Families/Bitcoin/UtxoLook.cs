@@ -60,7 +60,10 @@ internal sealed class UtxoLook(
         if (waiting is null)
             return await AskForCoinsAsync(payment, fates);
         _rate ??= chain.FeeRateAsync(cancellationToken: cancellationToken);
-        return new Sighting.Nowhere(hindranceOf(payment, waiting, await _rate));
+        var rate = await _rate;
+        if (hindranceOf(payment, waiting, rate) is not { } hindrance)
+            return new Sighting.Nowhere();
+        return new Sighting.Nowhere(hindrance, rate.Refusal?.Reason ?? ReasonKind.Underpriced);
     }
 
     // The nodes' wallets name the block. Before a payment ends, the chain itself must have that block among its final ones.
@@ -91,14 +94,16 @@ internal sealed class UtxoLook(
         {
             return SignedVersions(payment).FirstOrDefault(version => version.Hash == taken.Spender) is { } mined
                 ? InBlock(mined, taken.Block, isFinal: false)
-                : new Sighting.Nowhere("its coins are spent by another transaction; waits until that block is final");
+                : new Sighting.Nowhere("its coins are spent by another transaction; waits until that block is final", ReasonKind.Displaced);
         }
 
         if (payment.State == PaymentState.AwaitsNode)
             return null;
         if (fate is CoinFate.Unmade(var coin) && await AskForMakerAsync(coin) is { } waits)
             return waits;
-        return new Sighting.Nowhere(payment.CanBeSent() ? "no quorum of nodes has it in its pool; it is sent again" : null);
+        return payment.CanBeSent()
+            ? new Sighting.Nowhere("no quorum of nodes has it in its pool; it is sent again", ReasonKind.BroadcastFailed)
+            : new Sighting.Nowhere();
     }
 
     // Its caller may have signed and sent it, which one coin tells as well as all. Here a pool is believed, since it only forbids a drop.
@@ -125,10 +130,11 @@ internal sealed class UtxoLook(
             return new Sighting.Unanswered(refusal);
         if (status.Stage is not (TransactionStage.Unknown or TransactionStage.Conflicted))
             return null;
+        if (chains.MakerOf(coin) is { } parent)
+            return new Sighting.Nowhere(WaitsFor(parent), new(ReasonKind.EarlierPayment) { Payment = parent.Id });
         return new Sighting.Nowhere(
-            chains.MakerOf(coin) is { } parent
-                ? WaitsFor(parent)
-                : $"it spends a coin of transaction {coin.Transaction}, which has lost its block; send that transaction again"
+            $"it spends a coin of transaction {coin.Transaction}, which has lost its block; send that transaction again",
+            ReasonKind.InputReorged
         );
     }
 

@@ -50,22 +50,26 @@ internal sealed partial class EvmAccount
         }
 
         if (payment.Nonce >= mined)
-            return new Sighting.Nowhere(
-                payment.State == PaymentState.Sent ? "a node calls its nonce used, and no block shows that yet" : null
-            );
+            return payment.State == PaymentState.Sent
+                ? new Sighting.Nowhere("a node calls its nonce used, and no block shows that yet", ReasonKind.ChainUnavailable)
+                : new Sighting.Nowhere();
         Displaced.Add(payment.Nonce!.Value);
         if (payment.State == PaymentState.Unknown)
             return new Sighting.Spent();
         return final.Is(out var finalHeight, out var unfinal)
             ? await DisplacedAsync(payment.Nonce.Value, finalHeight, cancellationToken)
-            : new Sighting.Nowhere($"its nonce is used, and the blockchain nodes don't say whether that is final ({unfinal.Detail})");
+            : new Sighting.Nowhere(
+                $"its nonce is used, and the blockchain nodes don't say whether that is final ({unfinal.Detail})",
+                ReasonKind.ChainUnavailable
+            );
     }
 
     // A transaction that lost its nonce can come back until the winner is final.
     private async Task<Sighting> DisplacedAsync(ulong nonce, ulong final, CancellationToken cancellationToken)
     {
         var undecided = new Sighting.Nowhere(
-            "its nonce is used, and the blockchain nodes show none of its transactions; waits until that block is final"
+            "its nonce is used, and the blockchain nodes show none of its transactions; waits until that block is final",
+            ReasonKind.Displaced
         );
         if ((await chain.NonceAsync(_address, BlockTag.At(final), cancellationToken)).Is(out var used, out _))
             return nonce < used ? new Sighting.Spent() : undecided;
@@ -89,13 +93,20 @@ internal sealed partial class EvmAccount
         var offer = GasFees.Of(EthereumTransaction.DecodeUnsigned(next.LastSigned()!.Transaction.Span).Value).MaxFee;
         var isUnderpriced = (await link.BaseFeeAsync()).Is(out var baseFee, out _) && offer.Wei < baseFee.Wei;
         if (next.Nonce == payment.Nonce)
-            return new Sighting.Nowhere(
-                isUnderpriced ? $"it offers {offer} for gas, less than the base fee: wait for that to fall, or speed it up" : null
-            );
+        {
+            var tooLow = $"it offers {offer} for gas, less than the base fee: wait for that to fall, or speed it up";
+            return isUnderpriced ? new Sighting.Nowhere(tooLow, ReasonKind.Underpriced) : new Sighting.Nowhere();
+        }
 
         var isHeldUp = isUnderpriced || (next.State == PaymentState.AwaitsNode && next.Detail is not null);
-        var which = next.Account == payment.Account ? $"payment {next.Id}" : "a payment of another account of this address";
-        return new Sighting.Nowhere(isHeldUp ? $"waits for {which}, which has nonce {next.Nonce} and is held up" : null);
+        if (!isHeldUp)
+            return new Sighting.Nowhere();
+
+        // The caller may lack the right to see another account's payments.
+        var id = next.Account == payment.Account ? next.Id : null;
+        var which = id is null ? "a payment of another account of this address" : $"payment {id}";
+        var reason = new RefusalReason(ReasonKind.EarlierPayment) { Payment = id, Nonce = (long?)next.Nonce };
+        return new Sighting.Nowhere($"waits for {which}, which has nonce {next.Nonce} and is held up", reason);
     }
 
     private async Task<Sighting> FoundAsync(
