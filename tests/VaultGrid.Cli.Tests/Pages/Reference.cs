@@ -17,14 +17,14 @@ internal static class Reference
         .DistinctBy(member => member.Attribute("name")!.Value)
         .ToDictionary(member => member.Attribute("name")!.Value, member => member.Element("summary")?.Value.Trim());
 
-    public static string? MeaningOf(RefusalCode code) => Summaries.GetValueOrDefault($"F:{typeof(RefusalCode).FullName}.{code}");
+    public static string? MeaningOf(Enum member) => Summaries.GetValueOrDefault($"F:{member.GetType().FullName}.{member}");
 
     public static string Codes() =>
         Lines([
             Notice,
             "# Refusal codes",
             "",
-            "Every refusal has a code that never changes. Programs should decide by the code, not by the message. Where **Retry** says yes, the same call may succeed later, and the SDK repeats the call by itself.",
+            "Every refusal has a code that never changes. Programs should decide by the code and the [reason](#reasons), not by the message. Where **Retry** says yes, the same call may succeed later, and the SDK repeats the call by itself.",
             "",
             "The command line has a few more codes: `usage` (a wrong option or file name), `cancelled`, `grid.failed` (a development grid didn't start) and `fault` (a bug; please report it).",
             "",
@@ -35,6 +35,14 @@ internal static class Reference
                 .Select(code =>
                     $"| `{code.Name()}` | {Cell(MeaningOf(code))} | {Cell(Hints.For(code.Name()))} | {(code.IsRetriable() ? "yes" : "")} |"
                 ),
+            "",
+            "## Reasons",
+            "",
+            "A [reason](../build/backend.md#refusals-and-waiting-payments) tells apart the causes that share a code, and says why a payment waits. Later releases add reasons. Every fact is optional.",
+            "",
+            "| Name | Remedy | Meaning |",
+            "|---|---|---|",
+            .. Enum.GetValues<ReasonKind>().Select(kind => $"| `{kind.Name()}` | {kind.Remedy()} | {Cell(MeaningOf(kind))} |"),
         ]);
 
     public static string Commands()

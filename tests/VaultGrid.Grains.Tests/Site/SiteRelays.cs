@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
 using Microsoft.Extensions.DependencyInjection;
 using VaultGrid.Model.Certificates;
 using VaultGrid.Simulation;
@@ -34,6 +35,20 @@ internal sealed class SiteRelays(int count, TestGrid admins)
             return relay.Connect(identity.Certificate.Identity, TestClock.Current);
         var options = new VaultGridClientOptions { Address = new Uri(AddressOf(cluster)), Timeout = Wait.UsualPatience };
         return VaultGridClient.Create(options, identity, admins.Known(), TestClock.Current).Value;
+    }
+
+    /// <summary>A caller without the SDK. Only off the loop.</summary>
+    public HttpClient ConnectPlainly(int cluster, TlsIdentity identity)
+    {
+        var handler = new SocketsHttpHandler { UseProxy = false };
+        handler.SslOptions.ClientCertificateContext = identity.Context;
+        handler.SslOptions.CertificateChainPolicy = new()
+        {
+            TrustMode = X509ChainTrustMode.CustomRootTrust,
+            CustomTrustStore = { X509CertificateLoader.LoadCertificate(admins.Root.Der) },
+            RevocationMode = X509RevocationMode.NoCheck,
+        };
+        return new HttpClient(handler) { BaseAddress = new Uri(AddressOf(cluster)) };
     }
 
     // Sites are called a, b, c and so on.

@@ -39,6 +39,18 @@ public sealed class GrpcCallerTests(RelayFixture fixture) : IClassFixture<RelayF
     }
 
     [Theory]
+    [InlineData(1, """{"name":"frozen","remedy":"person","payout":"\u20BF"}""")]
+    [InlineData(20_000, """{"name":"frozen","remedy":"person"}""")]
+    public async Task A_refusal_has_its_reason_in_a_trailer_without_oversized_facts(int length, string expected)
+    {
+        using var grpc = new GrpcCaller(Relay, fixture.Authorities.Client("refused"));
+        var refusal = new Refusal(RefusalCode.GridUnavailable, "no") { Reason = new(ReasonKind.Frozen) { Payout = new('\u20bf', length) } };
+        Relay.Grid.Before = (_, _) => Task.FromResult<Refusal?>(refusal);
+        var refused = await GrpcCaller.AssertRefusedAsync(grpc.CallAsync("GetCluster", Cluster), StatusCode.Unavailable, refusal.Code);
+        Assert.Equal(expected, refused.Trailers.GetValue("vaultgrid-reason"));
+    }
+
+    [Theory]
     [InlineData(RefusalCode.RequestMalformed, StatusCode.InvalidArgument)]
     [InlineData(RefusalCode.ApprovalQuorum, StatusCode.PermissionDenied)]
     [InlineData(RefusalCode.KeyUnknown, StatusCode.NotFound)]

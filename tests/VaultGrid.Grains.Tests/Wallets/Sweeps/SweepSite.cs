@@ -61,6 +61,8 @@ public sealed class SweepSite : IAsyncLifetime
 
     public VaultGridClient Connect(TlsIdentity identity) => _relays.Connect(1, identity);
 
+    public HttpClient ConnectPlainly() => _relays.ConnectPlainly(1, Identity);
+
     /// <summary>Adds a right to those in force.</summary>
     public Task GrantAsync(string right)
     {
