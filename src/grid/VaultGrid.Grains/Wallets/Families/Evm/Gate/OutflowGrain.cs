@@ -61,7 +61,9 @@ internal sealed class OutflowGrain([Kept("outflow")] Kept<OutflowState> kept, ID
         // A restored database has forgotten signatures. What those take is known once the watcher has read their blocks.
         var unknown = state.FirstUnknown(mined);
         if (!held.IsZero && unknown < outflow.Nonce && await address.MayBeSentAsync(unknown, cancellationToken))
-            return Spending.Unread(address.Block);
+            return Spending.NotYet(
+                $"an earlier transaction, with nonce {unknown}, is in no block that the watcher has read: wait, or speed it up"
+            );
 
         var measured = address.MayLackDeposits ? [] : state.Unjudged;
         if (outflow.IsWaived || measured.Any(one => one.Contract == contract && balance.Minus(held).Minus(one.Amount) >= needed))
