@@ -69,14 +69,14 @@ internal sealed partial class WalletAccountGrain(AccountServices services, Walle
     public Task<Answer<Nothing>> CatchUpAsync(CancellationToken cancellationToken) =>
         TryAsync(account => account.Barrier.CatchUpAsync(), cancellationToken);
 
-    public async Task<LedgerReport> GlanceAsync(CancellationToken cancellationToken) =>
-        (
-            await RunAsync<LedgerReport>(
-                async account => await account.Maintenance.ReportLedgerAsync(LedgerReportTimeout),
-                cancellationToken
-            )
-        ).Value
-        ?? new(Name);
+    public async Task<LedgerReport> GlanceAsync(CancellationToken cancellationToken)
+    {
+        var answer = await RunAsync(ReportAsync, cancellationToken);
+        return answer.Value ?? new(Name);
+
+        static async Task<Outcome<LedgerReport>> ReportAsync(ActiveAccount account) =>
+            await account.Maintenance.ReportLedgerAsync(LedgerReportTimeout);
+    }
 
     public Task<Answer<Nothing>> ConfirmAsync(CancellationToken cancellationToken) =>
         TryAsync(account => account.Maintenance.SyncAsync(), cancellationToken);

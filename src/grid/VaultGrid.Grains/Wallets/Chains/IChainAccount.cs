@@ -3,12 +3,10 @@ using VaultGrid.Crypto.Ethereum;
 
 namespace VaultGrid.Grains.Wallets;
 
-/// <summary>
-/// An account as its chain has it: all that differs between nonces and coins. It reads the account's ledger and changes nothing.
-/// </summary>
+/// <summary>An account's operations that differ between nonce and UTXO chains. They read the account's state, and store nothing.</summary>
 internal interface IChainAccount
 {
-    /// <summary>True where a draft is made of what all drafts before it have left.</summary>
+    /// <summary>True if transactions must be drafted one at a time, because each selects from the coins that earlier ones left.</summary>
     bool DraftsInTurn { get; }
 
     /// <summary>Advice for a caller who has signed another transaction than it was given; null where there is none.</summary>
@@ -18,12 +16,11 @@ internal interface IChainAccount
     Task<Outcome<ImmutableArray<BalanceReport>>> BalancesAsync(IReadOnlyList<Asset> assets, CancellationToken cancellationToken);
 
     /// <summary>
-    /// Asks the nodes all that a payment needs. The function that it answers asks nobody: it takes a nonce or coins that are free in the
-    /// ledger when it is called.
+    /// Queries the nodes for a transfer. The returned function does no I/O, and picks the nonce or coins that are free at its call.
     /// </summary>
     Task<Outcome<Func<Outcome<Draft>>>> DraftAsync(Transfer transfer, CancellationToken cancellationToken);
 
-    /// <summary>What takes a transaction's place for a higher fee.</summary>
+    /// <summary>Drafts a transaction's replacement with a higher fee.</summary>
     Task<Outcome<Draft>> ReplaceAsync(PaymentVersion last, bool cancels, UInt256 feeCeiling, CancellationToken cancellationToken);
 
     /// <summary>Why a payment must not be replaced for the sake of others that depend on its transaction; null where none does.</summary>
@@ -44,7 +41,7 @@ internal interface IChainAccount
     /// <summary>What the chain would show of a transfer; of one that takes all, with an amount of 0.</summary>
     PaidTerms TermsOf(Transfer transfer);
 
-    /// <summary>The same of a stored order.</summary>
+    /// <summary>The payee, asset and amount that the chain would show for a stored payment.</summary>
     PaidTerms TermsOf(Payment payment);
 
     /// <summary>The transaction with its signature; null unless the bytes are that very transaction, signed by this account.</summary>
@@ -61,9 +58,7 @@ internal interface IChainAccount
     /// <summary>Hands a signed transaction to the nodes.</summary>
     Task<SendAnswer> SendAsync(PaymentVersion version, CancellationToken cancellationToken);
 
-    /// <summary>
-    /// Begins a look at the chain. The function that it answers tells what the chain shows of a payment, or null where there is no news.
-    /// </summary>
+    /// <summary>Starts reading the chain. The returned function tells a payment's state there, or null if nothing has changed.</summary>
     Task<Outcome<Func<Payment, Task<Sighting?>>>> LookAsync(CancellationToken cancellationToken);
 }
 

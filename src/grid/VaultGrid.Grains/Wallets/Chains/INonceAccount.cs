@@ -19,7 +19,7 @@ internal interface INonceAccount : IChainAccount
         CancellationToken cancellationToken
     );
 
-    /// <summary>As <see cref="IChainAccount.DraftAsync"/>, for a payment that has given way: its transaction with a free nonce.</summary>
+    /// <summary>Like <see cref="IChainAccount.DraftAsync"/>, for a payment whose nonce was deferred.</summary>
     Task<Outcome<Func<Draft>>> PlaceAsync(Payment payment, CancellationToken cancellationToken);
 
     ulong NonceOf(PaymentVersion version);

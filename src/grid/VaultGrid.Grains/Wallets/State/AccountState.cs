@@ -237,7 +237,7 @@ internal sealed partial class AccountState(IWalletStore store, WalletAccount acc
         return CommitRules.Stamped(after, time);
     }
 
-    private Task CommitGroupAsync(Func<Task<IEnumerable<Func<Payment[]>>>> readGroup) =>
+    private Task<bool> CommitGroupAsync(Func<Task<IEnumerable<Func<Payment[]>>>> readGroup) =>
         CommitWithRetriesAsync<bool>(async () => (true, DryRun(await readGroup())));
 
     // Each decision sees the earlier ones. All are rolled back within the same turn, so no other call reads uncommitted state.

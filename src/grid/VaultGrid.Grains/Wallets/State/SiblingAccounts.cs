@@ -1,8 +1,8 @@
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>
-/// The other accounts of an account's address. They can't be refused, since anybody can claim an address as their own and would keep its
-/// holder out. So they share its nonces, coins and transactions, as far as each has shown that it has the key.
+/// The other accounts of the same address. Duplicates can't be forbidden: anybody could claim an address, and so lock out its owner. Such
+/// accounts share nonces, coins and transactions, as far as each has proved that it has the key.
 /// </summary>
 internal sealed class SiblingAccounts(IWalletStore store, AccountState state)
 {
@@ -11,21 +11,23 @@ internal sealed class SiblingAccounts(IWalletStore store, AccountState state)
 
     public bool Exist => _siblings.Count > 0;
 
-    /// <summary>Their signed payments under way.</summary>
+    /// <summary>The signed, unfinished payments of the sibling accounts.</summary>
     public IEnumerable<Payment> Signed =>
         _siblings.SelectMany(sibling => sibling.UnderWay).Where(payment => payment.LastSigned() is not null);
 
-    /// <summary>A claim alone shows nothing: the account has a key of the grid, or has brought a signature.</summary>
+    /// <summary>
+    /// True if an account has proved that it controls its address: its key is in the grid, or it has submitted a signature.
+    /// </summary>
     public static bool HasShownKey(WalletAccount account, IEnumerable<Payment> underWay) =>
         account is { Key: not null } or { FinalBlock: not null } or { FinalNonces: > 0 }
         || underWay.Any(payment => payment.LastSigned() is not null);
 
-    /// <summary>Reads them anew.</summary>
+    /// <summary>Rereads the sibling accounts from the database.</summary>
     public Task RefreshAsync() => _reading.RunAsync(ReadAsync, Freshness.StartedAfterNow);
 
     /// <summary>
-    /// Their payments that this account must leave room for: those of its own callers, and where both sides have shown the key, all.
-    /// A mere claim thus holds up nobody else's payments, and learns nothing of them.
+    /// The siblings' payments whose nonces or coins this account must not use: those of the same callers, and all if both accounts have
+    /// proved the key. Merely claiming an address thus neither blocks nor reveals others' payments.
     /// </summary>
     public IEnumerable<Payment> Holding(string? caller)
     {
@@ -40,7 +42,7 @@ internal sealed class SiblingAccounts(IWalletStore store, AccountState state)
         );
     }
 
-    /// <summary>Refuses a signed transaction that a caller brings, where one of them has the transaction or its nonce.</summary>
+    /// <summary>Refuses a submitted transaction if a sibling account has that transaction or its nonce.</summary>
     public async Task<Refusal?> AdmitAsync(Payment payment, string hash)
     {
         await RefreshAsync();
@@ -55,16 +57,21 @@ internal sealed class SiblingAccounts(IWalletStore store, AccountState state)
             );
         }
 
-        return !isKnown && await ClaimAsync(payment, hash)
-            ? null
-            : new Refusal(
-                RefusalCode.WalletConflict,
-                $"this very transaction is a payment of another account of {state.Account.Address}, and the chain pays it once: "
-                    + "cancel this payment, and order it anew if a second one is due"
-            );
+        if (!isKnown)
+        {
+            var isClaimed = await ClaimAsync(payment, hash);
+            if (isClaimed)
+                return null;
+        }
+
+        return new Refusal(
+            RefusalCode.WalletConflict,
+            $"this very transaction is a payment of another account of {state.Account.Address}, and the chain pays it once: "
+                + "cancel this payment, and order it anew if a second one is due"
+        );
     }
 
-    /// <summary>True where a transaction counts for this account's payment, and for no other.</summary>
+    /// <summary>Records a transaction as this account's. Returns false if a sibling account has claimed it.</summary>
     public async Task<bool> ClaimAsync(Payment payment, string hash)
     {
         // Payments that ended before transactions were recorded by hash are only in their account's history.
@@ -77,7 +84,9 @@ internal sealed class SiblingAccounts(IWalletStore store, AccountState state)
                 return false;
         }
 
-        return !Exist || await store.ClaimAsync(state.Account, hash);
+        if (!Exist)
+            return true;
+        return await store.ClaimAsync(state.Account, hash);
     }
 
     private async Task<bool> ReadAsync()
@@ -99,7 +108,9 @@ internal sealed class SiblingAccounts(IWalletStore store, AccountState state)
 
     private sealed record Sibling(WalletAccount Account, IReadOnlyList<Payment> UnderWay);
 
-    /// <summary>Asked once a payment's nonce is stored, so of two accounts that take the same one at least one sees that.</summary>
+    /// <summary>
+    /// True if a sibling has this payment's nonce. Called after the nonce is stored, so at least one of two racing accounts notices.
+    /// </summary>
     public async Task<bool> HaveNonceOfAsync(Payment payment)
     {
         if (!Exist || payment.Nonce is null)

@@ -11,7 +11,9 @@ namespace VaultGrid.Grains.Wallets;
 /// </summary>
 internal static class FrozenFunds
 {
-    /// <summary>Records on a freeze where the deposit's sweep pays to. The ledger keeps that record, and sweeps may be lost.</summary>
+    /// <summary>
+    /// Records the payee of a deposit's sweep on its freeze, which the ledger keeps even if the database loses the sweep.
+    /// </summary>
     public static DepositFreeze SweptBy(this DepositFreeze freeze, Payment transfer) =>
         freeze with
         {

@@ -4,15 +4,17 @@ using VaultGrid.Crypto.Ethereum;
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>
-/// Where the chain shows the frozen deposits of one address and asset that no known sweep has taken. It is never stored, so it follows
-/// late transactions, lost blocks and rescans.
+/// Traces the frozen deposits of one address and asset through transfers that were no known sweep. The trail is computed at each use, so it
+/// follows late transactions, reorganisations and rescans.
 /// </summary>
 /// <param name="Address">The deposit address.</param>
-/// <param name="Staying">What is left of them there.</param>
-/// <param name="Moves">The rest, by payee. A fee has none.</param>
+/// <param name="Staying">The frozen amount that is still at the address.</param>
+/// <param name="Moves">The frozen amounts that have left, each with its payee. A fee has no payee.</param>
 public sealed record FrozenTrail(string Address, HeldSum Staying, IReadOnlyList<(string? Payee, UInt256 Amount)> Moves)
 {
-    /// <summary>Replays the movements. What leaves takes free funds first, and later deposits don't make up for it.</summary>
+    /// <summary>
+    /// Replays an address's history. An outgoing transfer spends unfrozen funds first, and later deposits don't refill frozen ones.
+    /// </summary>
     public static FrozenTrail Of(IReadOnlyList<(Movement Movement, bool IsFrozen)> history)
     {
         ArgumentNullException.ThrowIfNull(history);
@@ -42,7 +44,7 @@ public sealed record FrozenTrail(string Address, HeldSum Staying, IReadOnlyList<
         }
     }
 
-    /// <summary>True for the sum at its address that counts these deposits whole.</summary>
+    /// <summary>True for the stored sum that still counts these deposits in full, and that this trail corrects.</summary>
     internal bool Replaces(HeldSum sum) =>
         (sum.Account, sum.Asset.Contract, sum.Kind) == (Staying.Account, Staying.Asset.Contract, Staying.Kind);
 }

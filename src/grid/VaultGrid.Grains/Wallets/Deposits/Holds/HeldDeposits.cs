@@ -3,9 +3,11 @@ using VaultGrid.Crypto.Ethereum;
 
 namespace VaultGrid.Grains.Wallets;
 
-/// <summary>What screening holds at an address, final or not. A Bitcoin account's address stands for all its own.</summary>
-/// <param name="Sums">Of all accounts.</param>
-/// <param name="Version">Rises whenever a deposit joins or leaves them.</param>
+/// <summary>
+/// The deposits that screening holds at an address, final or not. A Bitcoin account's main address stands for all its own.
+/// </summary>
+/// <param name="Sums">The held amounts, by account, asset and kind of hold.</param>
+/// <param name="Version">Rises whenever a deposit joins or leaves the sums.</param>
 internal sealed record HeldDeposits(IReadOnlyList<HeldSum> Sums, long Version)
 {
     public static HeldDeposits None { get; } = new([], 0);
@@ -16,7 +18,7 @@ internal sealed record HeldDeposits(IReadOnlyList<HeldSum> Sums, long Version)
     /// <summary>The last block that the watcher has read; null where nothing is screened. A later coin may be held too.</summary>
     public ulong? ReadThrough { get; init; }
 
-    /// <summary>The screened account's rescan. A coin from before its watcher may be held once that comes to it.</summary>
+    /// <summary>The account's running rescan, which may yet find and hold coins that are older than the watcher.</summary>
     public Rescan? Rescan { get; init; }
 
     public bool IsEmpty => Sums.Count == 0;

@@ -1,9 +1,9 @@
 namespace VaultGrid.Grains.Wallets;
 
-/// <summary>The request of a signed payment, as far as it lets gaps be filled.</summary>
+/// <summary>A signed payment's request that also authorises zero-value fillers for earlier nonces.</summary>
 /// <param name="Bytes">The request, the batch's item, or the client's own call.</param>
-/// <param name="Request">What it asks.</param>
-/// <param name="Document">The transaction, where it names that by hash.</param>
+/// <param name="Request">The decoded request.</param>
+/// <param name="Document">The transaction, if the request names it only by hash.</param>
 internal sealed record GapPermit(ReadOnlyMemory<byte> Bytes, SignRequest Request, ReadOnlyMemory<byte> Document)
 {
     public NonceGaps Gaps => Request.Gaps!;
@@ -35,7 +35,7 @@ internal sealed record GapPermit(ReadOnlyMemory<byte> Bytes, SignRequest Request
         && In(call, default)?.Request.Subject is SigningSubject.Document named
         && named.Hash == Hash256.Sha256(payment.Versions[0].Transaction.Span);
 
-    /// <summary>The payment with that call. Only enclaves check its signature.</summary>
+    /// <summary>Stores the client's signing call on the payment, as its gap permit. Only enclaves verify the call.</summary>
     public static Payment Keep(Payment payment, ReadOnlyMemory<byte> call) =>
         payment with
         {
@@ -43,7 +43,7 @@ internal sealed record GapPermit(ReadOnlyMemory<byte> Bytes, SignRequest Request
             NamesGaps = true,
         };
 
-    /// <summary>True where enclaves would still go by it.</summary>
+    /// <summary>True while enclaves would still accept this permit.</summary>
     public bool Holds(PaymentTerms terms, DateTimeOffset now) =>
         now < Gaps.Until && (CallDocument.Is(Bytes.Span) || terms.Key?.Policy.Governs(Request) is true);
 

@@ -1,8 +1,8 @@
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>
-/// Keeps held deposits out of an account's payments. Of its own address only the amount is kept, or a stranger's dust would stop all
-/// payouts.
+/// Keeps deposits that screening holds out of an account's payments. At the account's own address only their amount is reserved, or anybody
+/// could stop all payouts by sending dust.
 /// </summary>
 internal sealed class HeldFunds(ChainLink chain, AccountState state, IDepositStore store)
 {
@@ -14,7 +14,7 @@ internal sealed class HeldFunds(ChainLink chain, AccountState state, IDepositSto
 
     private WalletAccount Account => state.Account;
 
-    /// <summary>A lack of funds, with what is held if that may be its cause.</summary>
+    /// <summary>Adds to a refusal for insufficient funds that held deposits don't count, if there are any.</summary>
     public Refusal Explain(Refusal refusal) =>
         refusal.Code == RefusalCode.ChainFunds && !Held.IsEmpty
             ? refusal with
@@ -23,15 +23,14 @@ internal sealed class HeldFunds(ChainLink chain, AccountState state, IDepositSto
             }
             : refusal;
 
-    /// <summary>
-    /// Reads what is held. Holds outlast the rule that made them, so only who has none and can get none spares the store.
-    /// </summary>
+    /// <summary>Reads the held deposits. Holds outlast their rule, so the query is skipped only with no holds and no screener.</summary>
     public async Task RefreshAsync(PaymentTerms? terms, CancellationToken cancellationToken)
     {
         if (terms?.Key is not { } key || key.PolicyHash == _holdsNothing)
             return;
 
-        // The watcher first: what it records after this is above its block. A hidden account's sweeps are the sweeper's to check.
+        // The watcher's height is read before the holds, so a deposit that is missed lies above that height. For a deposit address's
+        // account, the sweeper checks instead.
         var isScreened = terms.Rules?.DepositScreener is not null;
         var watch = isScreened && Account.Parent is null ? await store.FindWatchAsync(Account.Chain, cancellationToken) : null;
         var held = await store.HeldAtAsync(Account.Chain, Account.Address, cancellationToken);
@@ -52,7 +51,7 @@ internal sealed class HeldFunds(ChainLink chain, AccountState state, IDepositSto
         return outpoints;
     }
 
-    /// <summary>Why an id that names a deposit can't be that of any other payment than its return.</summary>
+    /// <summary>Refuses an ordinary payment whose id is reserved for the return of a deposit.</summary>
     public async Task<Refusal?> CheckOrdinaryAsync(string id, PaymentTerms terms, CancellationToken cancellationToken) =>
         DepositReturns.DepositOf(id) is not null
         && (terms.Rules?.DepositScreener is not null || await ReturnedByAsync(id, cancellationToken) is not null)
@@ -83,7 +82,7 @@ internal sealed class HeldFunds(ChainLink chain, AccountState state, IDepositSto
         if (await CheckOrdinaryAsync(order.Id, terms, cancellationToken) is { } kept)
             return kept;
 
-        // Only a plain transfer tells how much it takes.
+        // A call of a token's contract could move any amount, so a token with held deposits allows only plain transfers.
         return (!transfer.Data.IsEmpty || transfer.Built is not null) && Held.Has(transfer.To)
             ? new Refusal(
                 RefusalCode.WalletConflict,

@@ -8,8 +8,8 @@ using VaultGrid.Model.Rules;
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>
-/// What an account's transactions are written under now: its key's policy, and the number of the administrators' revocation list. A user's
-/// own key has neither here.
+/// The key, policy, address book and revocation list under which an account's transactions are built. An account whose key is outside the
+/// grid has none of these.
 /// </summary>
 internal sealed record PaymentTerms(WalletAccount Account, WalletKey? Key, AddressBook Book, ulong Revocations)
 {
@@ -46,16 +46,14 @@ internal sealed record PaymentTerms(WalletAccount Account, WalletKey? Key, Addre
                 }
             );
 
-    /// <summary>That reading in approvers' words, who also know the tokens that the policy only names.</summary>
+    /// <summary>Describes a transaction for approvers, with the tokens that the policy names only for display.</summary>
     public SigningReading Tell(SigningSubject subject, ReadOnlyMemory<byte> transaction, SigningReading reading) =>
         Key?.Policy is { TokenNames.IsEmpty: false } policy
         && SigningReader.Read(subject, Path, transaction.Span, policy.Book).Is(out var named, out _)
             ? named.SeenBy(Account.Address)
             : reading;
 
-    /// <summary>
-    /// Refuses what no approval could have signed. Enclaves decide; this keeps such a payment from holding a nonce until it expires.
-    /// </summary>
+    /// <summary>Refuses a transaction that no approvals could get signed, so that it doesn't block a nonce until it expires.</summary>
     public Refusal? Screen(SigningReading reading, DateTimeOffset now)
     {
         var judgement = Rules?.Judge(reading, Account.Address, Key!.Policy.Quorum, reading.ClaimedPayee());
@@ -115,7 +113,7 @@ internal sealed record PaymentTerms(WalletAccount Account, WalletKey? Key, Addre
         return ceiling;
     }
 
-    /// <summary>A transaction with a request of its own.</summary>
+    /// <summary>Gives a transaction a signing request of its own.</summary>
     public PaymentVersion WithRequest(
         PaymentVersion version,
         SigningSubject subject,
@@ -159,7 +157,7 @@ internal sealed record PaymentTerms(WalletAccount Account, WalletKey? Key, Addre
         return RequestDocument.Of(request);
     }
 
-    /// <summary>Why a later policy has ended a transaction's request; null where that lives on.</summary>
+    /// <summary>Why a newer policy has invalidated a transaction's signing request; null if the request is still valid.</summary>
     public string? WhyEnded(PaymentVersion version, DateTimeOffset now)
     {
         var request = (SignRequest)RecentRequests.Read(version.Request.Span).Value.Request;
@@ -181,7 +179,7 @@ internal sealed record PaymentTerms(WalletAccount Account, WalletKey? Key, Addre
         return Under(approved, version);
     }
 
-    /// <summary>A transaction with the request by which the approvals of another have it signed.</summary>
+    /// <summary>Gives a transaction a request that reuses the approvals of another transaction.</summary>
     public static PaymentVersion Under(PaymentVersion approved, PaymentVersion version)
     {
         var request = (SignRequest)RequestDocument.ParseApproved(approved.Request.Span).Value.Request;
