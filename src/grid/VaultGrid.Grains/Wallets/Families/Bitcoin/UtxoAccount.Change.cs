@@ -12,7 +12,7 @@ internal sealed partial class UtxoAccount
         ChangePause = TimeSpan.FromMilliseconds(100);
 
     // Made once for each commit: a refill asks about thousands of payments between two.
-    private ChangeChains Chains => field?.IsOf(ledger.UnderWay) is true ? field : field = new(ledger.UnderWay);
+    private ChangeChains Chains => field?.IsOf(state.UnderWay) is true ? field : field = new(state.UnderWay);
 
     public string? WhyKept(Payment payment) => Chains.WhyKept(payment);
 
@@ -62,7 +62,7 @@ internal sealed partial class UtxoAccount
         var chains = Chains;
         return
         [
-            .. ledger.UnderWay.Where(payment =>
+            .. state.UnderWay.Where(payment =>
                 payment.Changed > since
                 && ChangeChains.MayBeParent(payment)
                 && !payment.NeedsRequest()

@@ -9,7 +9,7 @@ namespace VaultGrid.Grains.Wallets;
 internal sealed partial class UtxoAccount
 {
     private async Task<bool> IsOfReturnAsync(PaymentVersion signed, CancellationToken cancellationToken) =>
-        ledger.Open.FirstOrDefault(payment => payment.LastSigned()?.Hash == signed.Hash) is { } payment
+        state.Open.FirstOrDefault(payment => payment.LastSigned()?.Hash == signed.Hash) is { } payment
         && await screened.ReturnedByAsync(payment.Id, cancellationToken) is not null;
 
     // The node's wallet has no deposit addresses, and a return has no change: only the watcher sees it in a final block.
@@ -73,7 +73,7 @@ internal sealed partial class UtxoAccount
         if (!(await chain.HeightAsync(cancellationToken)).Is(out var height, out var refusal))
             return refusal;
 
-        var own = ledger.UnderWay.SelectMany(payment => payment.Versions).Select(version => version.Hash).ToHashSet();
+        var own = state.UnderWay.SelectMany(payment => payment.Versions).Select(version => version.Hash).ToHashSet();
         return Where(coin =>
             deposits.Contains(coin.Outpoint.ToString())
             || (read + coin.Confirmations <= height && !own.Contains(coin.Outpoint.Transaction.ToString()))

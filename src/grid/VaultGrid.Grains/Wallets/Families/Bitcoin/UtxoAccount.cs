@@ -11,7 +11,7 @@ namespace VaultGrid.Grains.Wallets;
 internal sealed partial class UtxoAccount(
     BitcoinChain chain,
     BitcoinAccount account,
-    AccountState ledger,
+    AccountState state,
     HeldFunds screened,
     RecentSpends recent,
     TimeProvider time
@@ -28,9 +28,9 @@ internal sealed partial class UtxoAccount(
 
     // An account may be given its fingerprint while it is in use.
     public BitcoinAccount Account =>
-        _account.MasterFingerprint == ledger.Account.MasterFingerprint
+        _account.MasterFingerprint == state.Account.MasterFingerprint
             ? _account
-            : _account = _account.WithMasterFingerprint(ledger.Account.MasterFingerprint);
+            : _account = _account.WithMasterFingerprint(state.Account.MasterFingerprint);
 
     public async Task<Outcome<ImmutableArray<BalanceReport>>> BalancesAsync(
         IReadOnlyList<Asset> assets,
@@ -164,7 +164,7 @@ internal sealed partial class UtxoAccount(
     public PaidTerms TermsOf(Payment payment) => new(payment.To, Contract: null, payment.Amount);
 
     public IExternalTransactionFinder OpenFinder(ExternalTransactions book, AccountPast past) =>
-        new UtxoExternalFinder(chain, this, ledger, book, past, time);
+        new UtxoExternalFinder(chain, this, state, book, past, time);
 
     public async Task<Outcome<AccountCoins>> UnspentAsync(CancellationToken cancellationToken)
     {
@@ -212,14 +212,14 @@ internal sealed partial class UtxoAccount(
     // Of a payment's versions, the one in a block counts, or else the newest.
     private List<OwnSpend> OwnSpends() =>
         [
-            .. from payment in ledger.Holding()
+            .. from payment in state.Holding()
             from version in Enumerable.Reverse(payment.Versions)
             where version.Hash is not null
             orderby payment.Number, version.Hash == payment.Receipt?.Hash descending
             select new OwnSpend(IdOf(version), version.Raw.IsEmpty ? null : SignedOf(version), IsMined: payment.Receipt is not null),
         ];
 
-    private HashSet<Outpoint> Reserved(string? caller) => [.. ledger.Holding(caller).SelectMany(ChangeChains.InputsOf)];
+    private HashSet<Outpoint> Reserved(string? caller) => [.. state.Holding(caller).SelectMany(ChangeChains.InputsOf)];
 
     // Without the current rate, which would change the stored payment with every block.
     private string? Hindrance(Payment payment, PaymentVersion waiting, Outcome<FeeRate> needed)

@@ -6,7 +6,7 @@ namespace VaultGrid.Grains.Wallets;
 internal sealed class UtxoExternalFinder(
     BitcoinChain chain,
     UtxoAccount account,
-    AccountState ledger,
+    AccountState state,
     ExternalTransactions book,
     AccountPast past,
     TimeProvider time
@@ -22,15 +22,15 @@ internal sealed class UtxoExternalFinder(
     private long _readChanges;
     private Refusal? _unlisted;
 
-    // Strangers that were found are gone again where the database went back.
+    // A database that was restored may have lost external transactions that an earlier search found.
     public bool IsDue =>
         _tried is not { } tried
         || tried.Changes != account.Changes.Count
-        || tried.Generation != ledger.Generation
+        || tried.Generation != state.Generation
         || time.GetElapsedTime(tried.At) > MaxAge;
 
     public string? WhyUnreadable =>
-        _unlisted is not null && (ledger.Account.ChainRule is { IsDoubted: true } || account.Changes.LastLoss > _readChanges)
+        _unlisted is not null && (state.Account.ChainRule is { IsDoubted: true } || account.Changes.LastLoss > _readChanges)
             ? $"coins of the account may have been spent without the wallet, and the blockchain nodes don't list that ({_unlisted.Detail}); "
                 + "allow listsinceblock there, or open the account again with --used-elsewhere"
             : null;
@@ -52,30 +52,30 @@ internal sealed class UtxoExternalFinder(
     public async Task<Refusal?> SearchAsync()
     {
         var changes = account.Changes.Count;
-        var surprises = ledger.Generation;
-        var refusal = await ReadAllAsync(surprises);
+        var generation = state.Generation;
+        var refusal = await ReadAllAsync(generation);
         if (refusal?.Code.IsRetriable() is true)
             return refusal;
         if (refusal is null)
             _readChanges = changes;
-        else if (ledger.Account is { ChainRule: not null, Payments: 0 } && await past.CheckKeyAgeAsync() is { } unaged)
+        else if (state.Account is { ChainRule: not null, Payments: 0 } && await past.CheckKeyAgeAsync() is { } unaged)
             return unaged;
         _unlisted = refusal;
-        _tried = (changes, time.GetTimestamp(), surprises);
+        _tried = (changes, time.GetTimestamp(), generation);
         return null;
     }
 
-    private async Task<Refusal?> ReadAllAsync(long surprises)
+    private async Task<Refusal?> ReadAllAsync(long generation)
     {
-        var final = ledger.Account.FinalBlock;
-        if (!(await chain.SpendsAsync(account.Account, ledger.Account.Search.Block)).Is(out var spends, out var refusal))
+        var final = state.Account.FinalBlock;
+        if (!(await chain.SpendsAsync(account.Account, state.Account.Search.Block)).Is(out var spends, out var refusal))
             return refusal;
         var unknown = await UnknownAsync(spends);
         if (unknown.Count > 0 && await past.RecallAsync() is { } unrecalled)
             return unrecalled;
         unknown = await UnknownAsync(unknown);
         await past.TakeOverAsync(hasExternal: unknown.Count > 0);
-        if (ledger.Account.ChainRule!.UsedElsewhere)
+        if (state.Account.ChainRule!.UsedElsewhere)
             return null;
 
         foreach (var spend in unknown)
@@ -94,7 +94,7 @@ internal sealed class UtxoExternalFinder(
         }
 
         if (spends.Count >= LongList)
-            await book.ChangeAsync(search => ledger.Generation == surprises ? search with { Block = final?.Hash } : search);
+            await book.ChangeAsync(search => state.Generation == generation ? search with { Block = final?.Hash } : search);
         return null;
     }
 

@@ -37,7 +37,7 @@ internal sealed partial class EvmAccount
             _funds[asset.ContractAddress ?? ""] = shared = new();
         return shared.RunAsync(() => ReadFundsAsync(asset), _orderFreshness, reuseIf: IsCurrent).WaitAsync(cancellationToken);
 
-        bool IsCurrent(Outcome<Funds> read) => read.Is(out var funds, out _) && funds.Mined == Math.Max(_mined, ledger.Account.FinalNonces);
+        bool IsCurrent(Outcome<Funds> read) => read.Is(out var funds, out _) && funds.Mined == Math.Max(_mined, state.Account.FinalNonces);
     }
 
     // Whoever is refused for a lack, or takes all, may just have been paid.

@@ -22,13 +22,13 @@ internal sealed partial class EvmAccount
             if (
                 !(await chain.NonceAsync(_address, BlockTag.At(read), cancellationToken)).Is(out var count, out _)
                 || !(await chain.BalanceAsync(_address, asset, BlockTag.At(read), cancellationToken)).Is(out var known, out _)
-                || count < ledger.Account.FinalNonces
+                || count < state.Account.FinalNonces
             )
                 return new Refusal(
                     RefusalCode.GridUnavailable,
                     $"deposits are screened, and the watcher has read only to block {read}: see 'vaultgrid wallet watch', and repeat the order"
                 );
-            var left = known.Minus(Promised(asset, [.. ledger.HoldingFrom(count, null).Where(payment => payment.Nonce < mined)]));
+            var left = known.Minus(Promised(asset, [.. state.HoldingFrom(count, null).Where(payment => payment.Nonce < mined)]));
             balance = left < balance ? left : balance;
         }
 

@@ -15,15 +15,15 @@ internal sealed partial class EvmAccount
     {
         if (!(await MinedAsync(cancellationToken)).Is(out var mined, out var refusal))
             return refusal;
-        var outdated = _spentAt.Keys.Where(nonce => nonce >= mined || ledger.Open.All(payment => payment.Nonce != nonce));
+        var outdated = _spentAt.Keys.Where(nonce => nonce >= mined || state.Open.All(payment => payment.Nonce != nonce));
         foreach (var nonce in outdated.ToList())
             _spentAt.Remove(nonce);
 
         // Where none of its own payments comes next, another account of the address may have that nonce.
-        var signed = ledger.Open.Where(payment => payment.Nonce >= mined && payment.CanBeSent());
-        if (signed.Min(payment => payment.Nonce) > mined && ledger.Siblings.Exist)
-            await ledger.Siblings.RefreshAsync();
-        var next = ledger.HoldingFrom(mined).FirstOrDefault(payment => payment.Nonce == mined && payment.CanBeSent());
+        var signed = state.Open.Where(payment => payment.Nonce >= mined && payment.CanBeSent());
+        if (signed.Min(payment => payment.Nonce) > mined && state.Siblings.Exist)
+            await state.Siblings.RefreshAsync();
+        var next = state.HoldingFrom(mined).FirstOrDefault(payment => payment.Nonce == mined && payment.CanBeSent());
         var look = new Look(mined, next, new(link.Watch.FinalHeightAsync), chain.ReadReceipts(cancellationToken));
         return new Func<Payment, Task<Sighting?>>(async payment => await FindAsync(payment, look, cancellationToken));
     }

@@ -9,11 +9,11 @@ namespace VaultGrid.Grains.Wallets;
 /// An address on an EVM chain. There is no counter that could run ahead: a payment takes the lowest nonce that neither the chain nor a
 /// payment under way has.
 /// </summary>
-internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountState ledger, HeldFunds screened, TimeProvider time)
+internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountState state, HeldFunds screened, TimeProvider time)
     : INonceAccount,
         ISearchableAccount
 {
-    private readonly EthereumAddress _address = EthereumAddress.Parse(ledger.Account.Address).Value;
+    private readonly EthereumAddress _address = EthereumAddress.Parse(state.Account.Address).Value;
 
     // How many transactions the nodes last counted in blocks, and below which nonce they have refused one as used.
     private ulong _mined;
@@ -125,7 +125,7 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountSt
             {
                 CancelFee = GasFees.Of(transaction).MaxFee.Raised().Times(new Gas(transaction.GasLimit)),
                 FurtherNonces = authorised.Count,
-                Warnings = EvmExternalFinder.WarningsOf(ledger.Account),
+                Warnings = EvmExternalFinder.WarningsOf(state.Account),
                 To = transaction.To is null ? BuiltTransaction.ContractOf(_address, nonce).ToString() : null,
             };
         });
@@ -213,7 +213,7 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountSt
             : new(payment.To, payment.Asset.Contract, payment.Amount);
 
     public IExternalTransactionFinder OpenFinder(ExternalTransactions book, AccountPast past) =>
-        new EvmExternalFinder(chain, this, ledger, book, past, time);
+        new EvmExternalFinder(chain, this, state, book, past, time);
 
     public PaymentVersion? Verify(PaymentVersion version, ReadOnlySpan<byte> signed) =>
         EthereumTransaction.DecodeSigned(signed).Is(out var whole, out _)
@@ -227,7 +227,7 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountSt
             }
             : null;
 
-    public ulong? FirstUnsignedNonce() => FirstBeside(ledger.HoldingFrom(_mined).Where(payment => payment.CanBeSent()), _mined);
+    public ulong? FirstUnsignedNonce() => FirstBeside(state.HoldingFrom(_mined).Where(payment => payment.CanBeSent()), _mined);
 
     public async Task<SendAnswer> SendAsync(PaymentVersion version, CancellationToken cancellationToken)
     {
@@ -250,7 +250,7 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountSt
         if (isUnexplained && !(await chain.VerifyNonceAsync(_address, count, cancellationToken)).Is(out count, out refusal))
             return refusal;
         IsCounted = true;
-        return _mined = Math.Max(count, ledger.Account.FinalNonces);
+        return _mined = Math.Max(count, state.Account.FinalNonces);
     }
 
     private Task<Outcome<PreparedTransaction>> PrepareAsync(
@@ -274,7 +274,7 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountSt
     // A payment that is in a block holds none: where it was cancelled, its further nonces are free again.
     private ulong FirstBeside(IEnumerable<Payment> payments, ulong mined)
     {
-        var nonce = Math.Max(mined, ledger.Account.FinalNonces);
+        var nonce = Math.Max(mined, state.Account.FinalNonces);
         var held = payments
             .Where(payment => payment.Nonce >= _mined || payment.Nonce >= mined)
             .SelectMany(INonceAccount.NoncesOf)
@@ -285,5 +285,5 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountSt
     }
 
     private List<Payment> Unmined(ulong mined, string? caller) =>
-        [.. ledger.HoldingFrom(mined, caller), .. ledger.Open.Where(payment => payment.GivesWay)];
+        [.. state.HoldingFrom(mined, caller), .. state.Open.Where(payment => payment.GivesWay)];
 }

@@ -7,7 +7,7 @@ namespace VaultGrid.Grains.Wallets;
 internal sealed class EvmExternalFinder(
     EvmChain chain,
     EvmAccount account,
-    AccountState ledger,
+    AccountState state,
     ExternalTransactions book,
     AccountPast past,
     TimeProvider time
@@ -24,7 +24,7 @@ internal sealed class EvmExternalFinder(
 
     private const string WayOut = "repeat the call, or if that lasts, explain it with 'vaultgrid wallet adopt'";
 
-    private readonly EthereumAddress _address = EthereumAddress.Parse(ledger.Account.Address).Value;
+    private readonly EthereumAddress _address = EthereumAddress.Parse(state.Account.Address).Value;
     private ImmutableArray<NonceRun> _retried = [];
     private DateTimeOffset _restsUntil;
     private bool _hasKeyAge;
@@ -32,22 +32,22 @@ internal sealed class EvmExternalFinder(
     // How things stood when all was last explained, which spares each order a pass over the payments under way.
     private (ulong Count, int Displaced, StrangerSearch? Search) _explained;
 
-    public bool IsDue => account.IsCounted && (ledger.Account.ChainRule?.OpenedAt is null || !Due().IsEmpty);
+    public bool IsDue => account.IsCounted && (state.Account.ChainRule?.OpenedAt is null || !Due().IsEmpty);
 
     public bool OnlyWarns => Unexplained().Without(Excusable).IsEmpty && Unexplained().Without(Search.Unread).IsEmpty;
 
     public string? WhyUnreadable =>
         Search.Unread.Without(Excusable).Without(Held()) is [var run, ..] && !(account.IsCounted && run.First >= account.NextNonce)
             ? $"{_address} has used nonce {run.Words()} without the wallet, and the blockchain nodes don't show what that paid; "
-                + $"adopt each transaction that paid an order, then run 'vaultgrid wallet adopt {ledger.Account.Name} --nonces {run.Words()} --none'"
+                + $"adopt each transaction that paid an order, then run 'vaultgrid wallet adopt {state.Account.Name} --nonces {run.Words()} --none'"
             : null;
 
-    private StrangerSearch Search => ledger.Account.Search;
+    private StrangerSearch Search => state.Account.Search;
 
     private ImmutableArray<NonceRun> Excusable =>
-        ledger.Account.ChainRule is { IsDoubted: false, OpenedAt: { } opened } ? NonceRuns.Below(opened) : [];
+        state.Account.ChainRule is { IsDoubted: false, OpenedAt: { } opened } ? NonceRuns.Below(opened) : [];
 
-    /// <summary>What a payment says while strangers from before the opening aren't read.</summary>
+    /// <summary>The warning on payments while external transactions from before the account's opening are unread.</summary>
     public static ImmutableArray<string> WarningsOf(WalletAccount account) =>
         account.ChainRule is { UsedElsewhere: false, OpenedAt: { } opened }
         && NonceRuns.Below(opened).Without(account.Search.Examined) is [var run, ..]
@@ -63,17 +63,17 @@ internal sealed class EvmExternalFinder(
     public async Task<Refusal?> SearchAsync()
     {
         var count = account.NextNonce;
-        await ledger.Siblings.RefreshAsync();
+        await state.Siblings.RefreshAsync();
         if (!Unexplained().IsEmpty && await past.RecallAsync() is { } unrecalled)
             return unrecalled;
         var known = await book.KnownAsync(Unexplained());
-        await ledger.ChangeAccountAsync(stored => stored.Examining(known));
+        await state.ChangeAccountAsync(stored => stored.Examining(known));
         await past.TakeOverAsync(hasExternal: !Unexplained().IsEmpty);
         await past.ChangeRuleAsync(rule => rule with { OpenedAt = rule.OpenedAt ?? count });
-        if (ledger.Account.ChainRule!.UsedElsewhere || Due().IsEmpty)
+        if (state.Account.ChainRule!.UsedElsewhere || Due().IsEmpty)
             return null;
 
-        var isEarlier = Due().Without(Search.Unread) is [var oldest, ..] && oldest.First < ledger.Account.ChainRule.OpenedAt;
+        var isEarlier = Due().Without(Search.Unread) is [var oldest, ..] && oldest.First < state.Account.ChainRule.OpenedAt;
         if (isEarlier && !_hasKeyAge && await past.CheckKeyAgeAsync() is { } unaged)
             return unaged;
         _hasKeyAge = true;
@@ -89,8 +89,8 @@ internal sealed class EvmExternalFinder(
 
     // A signed payment explains its nonce until the chain shows that another transaction has it.
     private IEnumerable<NonceRun> Held() =>
-        ledger
-            .UnderWay.Concat(ledger.Siblings.Signed)
+        state
+            .UnderWay.Concat(state.Siblings.Signed)
             .Where(payment => payment is { Nonce: not null, State: not PaymentState.Unknown } && payment.LastSigned() is not null)
             .Where(payment => payment.Receipt is not null || !account.Displaced.Contains(payment.Nonce!.Value))
             .Select(NonceRuns.Of);
@@ -99,12 +99,12 @@ internal sealed class EvmExternalFinder(
 
     private ImmutableArray<NonceRun> Due()
     {
-        var state = (account.NextNonce, account.Displaced.Count, Search);
-        if (_explained == state)
+        var seen = (account.NextNonce, account.Displaced.Count, Search);
+        if (_explained == seen)
             return [];
         var unexplained = Unexplained();
         if (unexplained.IsEmpty)
-            _explained = state;
+            _explained = seen;
         var retried = time.GetUtcNow() < _restsUntil ? _retried : _retried.With(Search.Unread.Without(Excusable));
         return unexplained.Without(Search.Unread.Without(retried));
     }
@@ -164,7 +164,7 @@ internal sealed class EvmExternalFinder(
     {
         var known = await book.KnownAsync(transactions.Select(transaction => transaction.Hash.ToString()));
         var readReceipt = chain.ReadReceipts();
-        var (strangers, nonces) = (new List<Stranger>(), new List<NonceRun>());
+        var (external, nonces) = (new List<Stranger>(), new List<NonceRun>());
         foreach (var transaction in transactions)
         {
             var hash = transaction.Hash.ToString();
@@ -186,14 +186,14 @@ internal sealed class EvmExternalFinder(
             // A person may have explained its nonce unread.
             var isExplained = Search.Examined.Any(run => run.Has(nonce)) && (await book.FindAsync(hash)).Count == 0;
             var payouts = EvmPayouts.Of(transaction, receipt);
-            strangers.AddRange(
+            external.AddRange(
                 payouts.Select((terms, index) => new Stranger(hash, index, terms, nonce, receipt.Fee) { IsExplained = isExplained })
             );
         }
 
-        var surprises = ledger.Generation;
-        await book.PutAsync(strangers);
-        await ledger.ChangeAccountAsync(stored => ledger.Generation == surprises ? stored.Examining(nonces) : stored);
-        return ledger.Generation == surprises ? null : LedgerRefusals.Stale;
+        var generation = state.Generation;
+        await book.PutAsync(external);
+        await state.ChangeAccountAsync(stored => state.Generation == generation ? stored.Examining(nonces) : stored);
+        return state.Generation == generation ? null : LedgerRefusals.Stale;
     }
 }

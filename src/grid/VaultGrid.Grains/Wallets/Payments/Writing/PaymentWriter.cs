@@ -1,5 +1,4 @@
 using System.Text;
-using VaultGrid.Chain.Evm;
 using VaultGrid.Crypto.Ethereum;
 using VaultGrid.Model.Effects;
 using VaultGrid.Model.Json;
