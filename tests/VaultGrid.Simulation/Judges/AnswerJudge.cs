@@ -28,7 +28,9 @@ internal sealed class AnswerJudge(Desk desk, DeskModel model)
         // A stored sentence gets old while machines are in trouble, and an end keeps its sentence for ever.
         var hasEnded = PaymentStates.IsEnd(payment.State);
         var since = hasEnded || model.MayBeTrue(Cause.Machines, one, asked) ? one.Ordered : asked - Troubles.Aftermath;
-        var what = $"{one.Id} is {payment.State}: {payment.Detail}";
+        var what = $"{one.Id} is {payment.State} ({payment.Reason?.Name}): {payment.Detail}";
+        if (!hasEnded && payment.Reason is null)
+            World.Break(Promise.WaitNamesItsCause, $"{what}; it has no reason");
         if (
             hasEnded
             && payment.IdIsFree is not true
@@ -36,8 +38,12 @@ internal sealed class AnswerJudge(Desk desk, DeskModel model)
         )
             World.Break(Promise.RefusalIsDue, $"{what}; that is a cause only for waiting");
         var promise = hasEnded ? Promise.RefusalIsDue : Promise.WaitNamesItsCause;
-        Judge(one, Causes.Of(payment), since, promise, what);
+        Judge(one, MayHaveLostKeeper(one, payment) ? Cause.Keeper : Causes.Of(payment), since, promise, what);
     }
+
+    // Once such a payment has its nonce, the grid tells a keeper's failure as any other outage.
+    private bool MayHaveLostKeeper(Withdrawal one, PaymentStatus payment) =>
+        one.GaveWay && payment is { Nonce: not null, Hash: null, Reason.Kind: ReasonKind.Outage } && model.MayLackKeeper;
 
     // A database that goes back brings a lifted freeze with it, until the next survey.
     private TimeSpan OldestUnseenLift(TimeSpan since) =>

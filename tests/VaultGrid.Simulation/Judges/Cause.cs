@@ -3,7 +3,7 @@ namespace VaultGrid.Simulation;
 /// <summary>Why a payment is refused, waits, or ends unpaid.</summary>
 internal enum Cause
 {
-    /// <summary>A part of the grid or a blockchain node doesn't answer. Every unknown sentence counts as this.</summary>
+    /// <summary>A part of the grid or a blockchain node doesn't answer. Every other reason counts as this.</summary>
     Machines,
 
     /// <summary>The usual next thing, such as a block. Only the bound on progress judges it.</summary>
@@ -33,38 +33,50 @@ internal enum Cause
     NewPolicy,
 }
 
-/// <summary>Reads the cause out of what the grid says. A waiting payment has only a sentence.</summary>
+/// <summary>Translates the grid's reasons into the model's causes.</summary>
 internal static class Causes
 {
-    // The first row that fits counts.
-    private static readonly (Cause Cause, string[] Words)[] Sentences =
+    // A payment that has ended has only a sentence. The first row that fits counts.
+    private static readonly (Cause Cause, string[] Words)[] Endings =
     [
-        (Cause.Machines, ["blockchain nodes (", "can't sign now", "waits for a majority"]),
-        (Cause.Contention, ["has just taken the same"]),
-        (Cause.Displaced, ["its nonce or coins are spent"]),
-        (Cause.Gap, ["the account's next payment"]),
-        (Cause.EarlierPayment, ["waits for payment", "later payments waited"]),
-        (Cause.Fees, ["less than the base fee", "less than the nodes estimate"]),
-        (Cause.UnderWay, ["its replacement", "it was not replaced"]),
-        (Cause.Funds, ["the account has", "can spend", "must keep", "more than is cleared", "insufficient funds", " and needs "]),
-        (Cause.Freeze, ["frozen"]),
-        (Cause.Total, [": this takes "]),
-        (Cause.Rules, ["do not permit"]),
-        (Cause.Keeper, ["waits for its keeper"]),
+        (Cause.EarlierPayment, ["later payments waited"]),
+        (Cause.Funds, ["the account has", "more than is cleared", " and needs "]),
         (Cause.Expiry, ["expired"]),
-        (Cause.Delay, ["wait until", "waits until 2"]),
-        (Cause.Approvals, ["approvals"]),
         (Cause.ListedPayee, ["refused by client/screen"]),
-        (Cause.Verdict, ["waits for screening", "verdict"]),
         (Cause.NewPolicy, ["new policy"]),
         (Cause.Cancellation, ["cancelled"]),
-        (Cause.UnderWay, ["waits for a block", "its block is final", "waits to be sent", "the caller's signature", "it is cleared"]),
     ];
 
-    public static Cause Of(Refusal refusal) => refusal.Code == RefusalCode.ChainFunds ? Cause.Funds : In(refusal.Detail);
+    public static Cause Of(Refusal refusal) => Of(refusal.Reason);
 
-    public static Cause Of(PaymentStatus payment) => In(payment.Detail ?? payment.State);
+    public static Cause Of(PaymentStatus payment) =>
+        PaymentStates.IsEnd(payment.State) ? OfEnding(payment.Detail ?? payment.State) : Of(payment.Reason);
 
-    private static Cause In(string sentence) =>
-        Array.Find(Sentences, row => row.Words.Any(words => sentence.Contains(words, StringComparison.Ordinal))).Cause;
+    private static Cause OfEnding(string sentence) =>
+        Endings
+            .Where(row => row.Words.Any(words => sentence.Contains(words, StringComparison.Ordinal)))
+            .Select(row => row.Cause)
+            .FirstOrDefault(Of(SentenceReader.ReadPayment(sentence)));
+
+    private static Cause Of(RefusalReason? reason) =>
+        reason?.Kind switch
+        {
+            ReasonKind.InProgress or ReasonKind.CallerSignature or ReasonKind.NotReplaced => Cause.UnderWay,
+            ReasonKind.ApprovalsMissing => Cause.Approvals,
+            ReasonKind.Delay => Cause.Delay,
+            ReasonKind.Frozen => Cause.Freeze,
+            ReasonKind.NotPermitted => Cause.Rules,
+            ReasonKind.TotalExhausted or ReasonKind.TotalTooSmall => Cause.Total,
+            ReasonKind.InsufficientFunds or ReasonKind.FundsHeld => Cause.Funds,
+            ReasonKind.Underpriced or ReasonKind.FeeAboveCeiling => Cause.Fees,
+            ReasonKind.ScreeningPending => Cause.Verdict,
+            ReasonKind.ScreeningRefused => Cause.ListedPayee,
+            ReasonKind.EarlierPayment => Cause.EarlierPayment,
+            ReasonKind.DepositsUnread when reason.Nonce is not null => Cause.EarlierPayment,
+            ReasonKind.NonceGap => Cause.Gap,
+            ReasonKind.KeeperUnavailable => Cause.Keeper,
+            ReasonKind.Contention => Cause.Contention,
+            ReasonKind.Displaced => Cause.Displaced,
+            _ => Cause.Machines,
+        };
 }

@@ -13,14 +13,14 @@ internal sealed class DeskModel(Scene scene, Desk desk)
 
     private readonly Dictionary<(Asset Asset, bool IsOwnCall), DailyTotal> _totals = [];
 
+    public bool MayLackKeeper =>
+        desk.Estate.HasFormerHolders || desk.Estate.Enclaves.Any(node => !node.IsMember || !node.Awake.IsCompleted);
+
     private World World => desk.World;
 
     private Troubles Troubles => desk.Estate.Troubles;
 
     private Business Business => scene.Business!;
-
-    private bool MayLackKeeper =>
-        desk.Estate.HasFormerHolders || desk.Estate.Enclaves.Any(node => !node.IsMember || !node.Awake.IsCompleted);
 
     public DailyTotal? TotalOf(Asset asset, bool isOwnCall)
     {

@@ -63,8 +63,12 @@ internal sealed class ProgressJudge(Business business)
 
     private bool IsDue(Withdrawal one) => !one.HasBrokenPromise && !business.Model.IsHindered(one);
 
-    private Withdrawal? BlockerOf(Withdrawal one) =>
-        Open.Where(other => other.Account == one.Account && other.Nonce < one.Nonce && !IsDue(other)).MinBy(other => other.Nonce);
+    private Withdrawal? BlockerOf(Withdrawal one)
+    {
+        // A refusal for the sake of an earlier payment tells no nonce of the order's own.
+        var nonce = one is { Status: null, Told: Cause.EarlierPayment } ? long.MaxValue : one.Nonce;
+        return Open.Where(other => other.Account == one.Account && other.Nonce < nonce && !IsDue(other)).MinBy(other => other.Nonce);
+    }
 
     private async Task JudgeStandstillAsync(Withdrawal blocked)
     {

@@ -13,8 +13,8 @@ internal sealed class Replacements(Desk desk, DeskModel model, Signatures signat
         var answer = await Wallet.SpeedUpAsync(one.Account.Name, one.Id, new(), default);
         if (answer.Is(out var payment, out var refusal))
         {
-            JudgeLeftover(one, payment);
             refusal = await signatures.AuthoriseAsync(one, payment);
+            JudgeLeftover(one, payment, refusal);
         }
 
         World.Trace.Tell($"{one.Id} is sped up: {refusal?.ToString() ?? "ok"}");
@@ -31,8 +31,7 @@ internal sealed class Replacements(Desk desk, DeskModel model, Signatures signat
         one.MayBeCancelled = true;
         var payment = await Wallet.CancelAsync(one.Account.Name, one.Id, new(), default).OrSetback();
         var refusal = await signatures.AuthoriseAsync(one, payment);
-        one.WasCancellationRefused = refusal?.Code == RefusalCode.PolicyRules;
-        if (!one.WasCancellationRefused)
+        if (refusal?.Code != RefusalCode.PolicyRules)
             return;
 
         // The other way to be rid of a payment that waits.
@@ -40,9 +39,9 @@ internal sealed class Replacements(Desk desk, DeskModel model, Signatures signat
         await SpeedUpAsync(one);
     }
 
-    private void JudgeLeftover(Withdrawal one, PaymentStatus spedUp)
+    private void JudgeLeftover(Withdrawal one, PaymentStatus spedUp, Refusal? refusal)
     {
-        if (!one.WasCancellationRefused || spedUp.Transactions[^1] is not { Cancels: true, Hash: null })
+        if (refusal?.Code != RefusalCode.PolicyRules || spedUp.Transactions[^1] is not { Cancels: true, Hash: null })
             return;
         one.HasBrokenPromise = true;
         World.Break(Promise.RefusalLeavesNothing, $"the speed-up of {one.Id} is the cancellation that was refused");

@@ -66,8 +66,6 @@ internal sealed class Withdrawal
 
     public bool MayBeCancelled { get; set; }
 
-    public bool WasCancellationRefused { get; set; }
-
     public int TimesFreed { get; set; }
 
     /// <summary>The first end that the backend was told.</summary>
