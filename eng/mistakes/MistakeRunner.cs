@@ -40,6 +40,8 @@ internal sealed class MistakeRunner : IMessageSink
             Console.WriteLine($"\n{nameof(MistakeRunner)}\t{runner.Result.ReplaceLineEndings(" ")}");
         }
 
+        Task.Run(SharedGridRunner.StopAsync).GetAwaiter().GetResult();
+
         // A failed test may have left a thread behind.
         Environment.Exit(0);
     }
@@ -65,8 +67,8 @@ internal sealed class MistakeRunner : IMessageSink
         var cases = new List<IXunitTestCase>();
         await using var discoverer = new XunitTestFrameworkDiscoverer(assembly);
         await discoverer.Find(Collect, TestFrameworkOptions.ForDiscovery(Settings), classes);
-        await using var executor = new XunitTestFrameworkExecutor(assembly);
-        await executor.RunTestCases(cases, this, TestFrameworkOptions.ForExecution(Settings), CancellationToken.None);
+        var runner = assembly.Grids is [] ? XunitTestAssemblyRunner.Instance : new SharedGridRunner(assembly.Grids);
+        await runner.Run(assembly, cases, this, TestFrameworkOptions.ForExecution(Settings), CancellationToken.None);
 
         bool IsChosen(Type type, string method) => pattern.IsMatch($"{type.FullName}.{method}");
 
@@ -78,13 +80,52 @@ internal sealed class MistakeRunner : IMessageSink
         }
     }
 
-    /// <summary>Starts a project's shared grid only for classes that take fixtures, since it starts anew for each mistake.</summary>
+    /// <summary>The project with only those of its fixtures that some classes need.</summary>
     private sealed class AssemblyFor(Type[] classes) : XunitTestAssembly(Tests), IXunitTestAssembly
     {
-        IReadOnlyCollection<Type> IXunitTestAssembly.AssemblyFixtureTypes => [.. AssemblyFixtureTypes.Where(IsNeeded)];
+        /// <summary>The project's fixtures that the classes' constructors take.</summary>
+        public Type[] Grids => [.. AssemblyFixtureTypes.Intersect(Parameters)];
 
-        private bool IsNeeded(Type fixture) =>
-            !fixture.IsAssignableTo(typeof(IAsyncLifetime))
-            || classes.SelectMany(type => type.GetConstructors()).Any(constructor => constructor.GetParameters().Length > 0);
+        IReadOnlyCollection<Type> IXunitTestAssembly.AssemblyFixtureTypes => [.. AssemblyFixtureTypes.Except(Grids).Where(IsNeeded)];
+
+        private IEnumerable<Type> Parameters =>
+            from type in classes
+            from constructor in type.GetConstructors()
+            from parameter in constructor.GetParameters()
+            select parameter.ParameterType;
+
+        private bool IsNeeded(Type fixture) => !fixture.IsAssignableTo(typeof(IAsyncLifetime)) || Parameters.Any();
+    }
+
+    /// <summary>Keeps a project's grid for all mistakes, since its start costs as much as ten tests.</summary>
+    private sealed class SharedGridRunner(Type[] grids) : XunitTestAssemblyRunner
+    {
+        private static readonly FixtureMappingManager Started = new("Assembly");
+
+        public static Task StopAsync() => Started.DisposeAsync().AsTask();
+
+        protected override async ValueTask<RunSummary> RunTestCollection(
+            XunitTestAssemblyRunnerContext context,
+            IXunitTestCollection collection,
+            IReadOnlyCollection<IXunitTestCase> cases
+        )
+        {
+            // The grid's processes would inherit the first mistake, and keep it.
+            var mistake = Environment.GetEnvironmentVariable("MISTAKE");
+            Environment.SetEnvironmentVariable("MISTAKE", null);
+            await Started.InitializeAsync(grids);
+            Environment.SetEnvironmentVariable("MISTAKE", mistake);
+
+            return await XunitTestCollectionRunner.Instance.Run(
+                collection,
+                cases,
+                context.ExplicitOption,
+                context.MessageBus,
+                DefaultTestCaseOrderer.Instance,
+                context.Aggregator.Clone(),
+                context.CancellationTokenSource,
+                Started
+            );
+        }
     }
 }

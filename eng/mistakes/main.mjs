@@ -1,10 +1,13 @@
 // Switches on each mistake of tests/mistakes in turn, and wants its test to fail. Run in the top directory.
+import { appendFileSync, writeFileSync } from "node:fs";
 import { buildCopy, COPY, updateCopy } from "./copy.mjs";
 import { readMistakes } from "./lists.mjs";
 import { runTest, stopProcesses } from "./runner.mjs";
 import { switchedSources } from "./switches.mjs";
 
 /** @typedef {import("./lists.mjs").Mistake} Mistake */
+
+const FAILURES = `${COPY}/artifacts/failures.txt`;
 
 const USAGE = `Builds the mistakes of tests/mistakes into a copy (${COPY}), switches each on, and names the test that notices.
 
@@ -13,6 +16,7 @@ usage: node eng/mistakes/main.mjs [WORDS]… | --check
   WORDS    only the mistakes with this text in their name, file or test, such as 'ledger:' or OutflowGrain.cs
   --check  builds nothing: checks that each entry's code is in its file once, and that its test exists
 
+${FAILURES} then says how each test failed.
 The exit code is 1 if a mistake survives, or a test crashes, hangs, is skipped or fails without a mistake.
 It is 2 if a list is out of date, the copy doesn't compile, or no mistake matches.`;
 
@@ -26,6 +30,7 @@ async function tryMistakes(mistakes) {
   for (const { name } of mistakes) {
     const { outcome, detail } = await runTest(test, name);
     if (outcome === "failed") {
+      appendFileSync(FAILURES, `${name}\n  ${detail}\n`);
       const [failedTest] = detail.split(": ");
       console.log(`  noticed: ${name}${detail.startsWith(test.name) ? "" : `, by ${failedTest}`}`);
       continue;
@@ -46,6 +51,7 @@ async function tryMistakes(mistakes) {
 async function tryAll(mistakes) {
   const tests = [...new Set(mistakes.map((mistake) => mistake.test.name))];
   const problems = [];
+  writeFileSync(FAILURES, "");
   for (const [index, test] of tests.entries()) {
     console.log(`[${index + 1}/${tests.length}, ${Math.round(process.uptime())} s] ${test}`);
     problems.push(...(await tryMistakes(mistakes.filter((mistake) => mistake.test.name === test))));
@@ -60,6 +66,10 @@ async function main(args) {
     console.log(USAGE);
     return 0;
   }
+  const option = args.find((word) => word.startsWith("--") && word !== "--check");
+  if (option) throw new Error(`there is no option ${option}; see --help`);
+  if (args.includes("--check") && args.length > 1) throw new Error("--check takes no words: it checks every list");
+
   const mistakes = readMistakes();
   const sources = switchedSources(mistakes);
   if (args.includes("--check")) return 0;
