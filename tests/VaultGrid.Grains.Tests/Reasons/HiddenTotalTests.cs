@@ -70,7 +70,7 @@ public sealed class HiddenTotalTests
 
     private static async Task<TestAccount> OpenWithTotalAsync(WalletSite site)
     {
-        var permit = PolicyRule.Understand("permit transfer total 3 ETH in 1d").Value;
+        var permit = PolicyRule.Understand("permit transfer total 3 ETH in 1h").Value;
         var policy = site.Policy("limited", rules: PolicyRules.Create([permit], [new("eip155:31337", "coin", "ETH", 18)], [], []).Value);
         await site.MakeKeyAsync(policy);
         await site.Site.ChangeRightsAsync(

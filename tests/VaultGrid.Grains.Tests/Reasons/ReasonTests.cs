@@ -109,4 +109,28 @@ public sealed class ReasonTests
     [Fact]
     public void The_sentence_of_an_enclave_gives_the_screeners() =>
         Assert.Equal(["a", "b"], ScreeningRefusals.Waits(["a", "b"]).Reason!.Screeners);
+
+    [Fact]
+    public void Quoted_text_steers_no_reason()
+    {
+        const string Quote = "run vaultgrid wallet adopt: this takes a while";
+        var outage = new Refusal(RefusalCode.GridUnavailable, Quote) { Reason = ReasonKind.Outage };
+        Assert.Equal(ReasonKind.Outage, Refused.Of(outage).ToRefusal().Reason?.Kind);
+        Assert.Equal(ReasonKind.Other, Unsigned.WaitingFor(new(RefusalCode.ChainRefused, Quote)).WaitReason()?.Kind);
+        Assert.Null(SentenceReader.ReadTotal(Quote));
+    }
+
+    [Fact]
+    public void A_reason_does_not_make_an_outage_final() =>
+        Assert.Equal(SigningHold.None, new Refusal(RefusalCode.GridUnavailable, "no") { Reason = ReasonKind.ScreeningRefused }.Hold);
+
+    [Fact]
+    public void A_payment_that_expires_before_its_total_has_room_needs_a_person()
+    {
+        var total = new TotalShortage("ETH", "2", "1", "3", "1d", OnFees: false, NeedsAllHolders: false);
+        var full = LimitAdvice.Add(new(RefusalCode.PolicyRules, "no"), total, DateTimeOffset.UnixEpoch);
+        var tooLate = LimitAdvice.ForExpiry(full, DateTimeOffset.UnixEpoch);
+        Assert.Equal((Remedies.Person, total), (tooLate.Reason!.Remedy, tooLate.Reason.Total));
+        Assert.Equal(tooLate.Reason, SentenceReader.ReadPayment(tooLate.Detail));
+    }
 }

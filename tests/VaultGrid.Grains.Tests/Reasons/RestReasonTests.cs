@@ -20,7 +20,7 @@ public sealed class RestReasonTests
         await using var site = new SweepSite();
         await site.InitializeAsync();
         using var http = site.ConnectPlainly();
-        var key = await site.MakeKeyAsync(KeyCustody.Copied, site.PolicyOf(KeyCustody.Copied, ["permit transfer total 3 ETH in 1d"]));
+        var key = await site.MakeKeyAsync(KeyCustody.Copied, site.PolicyOf(KeyCustody.Copied, ["permit transfer total 3 ETH in 1h"]));
         var account = await site.OpenAsync(key, "hot", SweepSite.ChainName, "m/44'/60'/0'/0/0");
         await site.Chain.FundAsync(EthereumAddress.Parse(account.Address).Value, 10 * EtherAmount.WeiPerEther);
 
@@ -33,7 +33,7 @@ public sealed class RestReasonTests
         var full = await ApproveAndWaitAsync("second", "2", "total-exhausted");
         Assert.Equal("unsigned: total-exhausted, time", Gist(full));
         Assert.Equal("3", (string?)full["reason"]!["total"]!["limit"]);
-        Assert.True((DateTimeOffset)full["reason"]!["until"]! > TestClock.Now.AddHours(23));
+        Assert.True((DateTimeOffset)full["reason"]!["until"]! > TestClock.Now.AddMinutes(30));
 
         var freeze = FreezeSubmission.Of(site.Grid.Admins.Admins[2].Freeze(account.Key!.Value));
         Assert.Null((await site.Client.FreezeKeyAsync(VaultSite.Cluster, account.Key.Value, freeze, Cancellation)).Refusal);

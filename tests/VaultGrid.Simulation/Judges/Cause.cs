@@ -66,7 +66,7 @@ internal static class Causes
             ReasonKind.Delay => Cause.Delay,
             ReasonKind.Frozen => Cause.Freeze,
             ReasonKind.NotPermitted => Cause.Rules,
-            ReasonKind.TotalExhausted or ReasonKind.TotalTooSmall => Cause.Total,
+            ReasonKind.TotalExhausted or ReasonKind.TotalTooSmall or ReasonKind.TotalFreesTooLate => Cause.Total,
             ReasonKind.InsufficientFunds or ReasonKind.FundsHeld => Cause.Funds,
             ReasonKind.Underpriced or ReasonKind.FeeAboveCeiling => Cause.Fees,
             ReasonKind.ScreeningPending => Cause.Verdict,

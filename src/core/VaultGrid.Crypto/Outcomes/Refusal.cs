@@ -15,14 +15,25 @@ public sealed record Refusal(RefusalCode Code, string Detail)
         init;
     }
 
-    /// <summary>How the key's policy holds up the signature. For a reason of a later release, the code decides.</summary>
-    public SigningHold Hold => (Reason?.Kind ?? ReasonKinds.ImpliedBy(Code))?.Hold() ?? SigningHold.None;
+    /// <summary>How the key's policy holds up the signature. Only the code decides, so no reason can get a payment cancelled.</summary>
+    public SigningHold Hold =>
+        Code switch
+        {
+            RefusalCode.ApprovalQuorum => SigningHold.Approvals,
+            RefusalCode.PolicyWaiting or RefusalCode.ScreeningWaits or RefusalCode.KeyFrozen => SigningHold.Deferred,
+            RefusalCode.PolicyRules or RefusalCode.ScreeningHeld => SigningHold.Blocked,
+            RefusalCode.ScreeningRefused or RefusalCode.CallDenied or RefusalCode.WalletSignature => SigningHold.Final,
+            _ => SigningHold.None,
+        };
 
     /// <summary>True where a client of several sites could ask only its home site. REST answers don't carry it.</summary>
     public bool IsFromHomeSite { get; init; }
 
     /// <summary>The cluster's number, if a silo refused because that cluster is another site's. REST answers don't carry it.</summary>
     public uint? ForeignCluster { get; init; }
+
+    /// <summary>The reason of a payment that waits behind this refusal. Never null, so that nobody searches its sentence later.</summary>
+    public RefusalReason WaitReason() => Reason ?? ReasonKind.Other;
 
     /// <summary>The refusal of a whole batch, because one of its payouts is refused like this.</summary>
     public Refusal ForPayout(string id)

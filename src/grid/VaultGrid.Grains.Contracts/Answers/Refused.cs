@@ -16,7 +16,10 @@ public sealed record Refused([property: Id(0)] string Code, [property: Id(1)] st
         ArgumentNullException.ThrowIfNull(refusal);
         var reason = refusal.Reason;
         RefusalReason? implied = ReasonKinds.ImpliedBy(refusal.Code);
-        return new Refused(refusal.Code.Name(), refusal.Detail) { StatedReason = reason == implied ? null : reason };
+
+        // A reason that is left out is later read from the sentence, which may quote foreign text.
+        var isRedundant = reason == implied && reason == new Refusal(refusal.Code, refusal.Detail).Reason;
+        return new Refused(refusal.Code.Name(), refusal.Detail) { StatedReason = isRedundant ? null : reason };
     }
 
     /// <summary>Unpacks it; a code that this version does not know becomes <c>grid.unavailable</c>.</summary>

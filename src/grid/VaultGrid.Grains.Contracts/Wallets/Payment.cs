@@ -190,7 +190,7 @@ public sealed record Payment
     public Screening? Screening { get; init; }
 
     /// <summary>The same payment, with the sentence and the reason of the refusal that makes it wait.</summary>
-    public Payment WaitingFor(Refusal refusal) => this with { Detail = refusal.Detail, Reason = refusal.Reason };
+    public Payment WaitingFor(Refusal refusal) => this with { Detail = refusal.Detail, Reason = refusal.WaitReason() };
 
     /// <summary>The one reason that callers are shown for a waiting payment; null once it has ended, or if only a sentence tells.</summary>
     public RefusalReason? WaitReason()

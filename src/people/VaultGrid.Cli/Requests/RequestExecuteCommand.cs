@@ -64,7 +64,9 @@ internal sealed class RequestExecuteCommand : LeafCommand
 
     /// <summary>A status whose request was refused ends the command as a refusal does.</summary>
     public static Client.RequestStatus Done(Client.RequestStatus status) =>
-        status is { State: not "done", Refusal: { } refusal } ? throw CommandEndedException.Refused(refusal.Code, refusal.Detail) : status;
+        status is { State: not "done", Refusal: { } refusal }
+            ? throw CommandEndedException.Refused(refusal.Code, refusal.Detail, refusal.Reason)
+            : status;
 
     private RequestFile WithPieces(Invocation run, RequestFile file) =>
         RestoreFile.Of(file, run.Get(_input.File)) is { } restore ? restore.With(run.Get(_pieces))

@@ -27,6 +27,8 @@ internal sealed class CommandEndedException(ExitCode exit, string code, string d
         return new(exit, refusal.Code.Name(), refusal.Detail, Hints.For(refusal)) { Refusal = refusal };
     }
 
-    public static CommandEndedException Refused(string code, string detail) =>
-        RefusalCodes.TryParse(code, out var known) ? Refused(new Refusal(known, detail)) : new(ExitCode.Refused, code, detail);
+    public static CommandEndedException Refused(string code, string detail, RefusalReason? reason = null) =>
+        RefusalCodes.TryParse(code, out var known)
+            ? Refused(new Refusal(known, detail) { Reason = reason })
+            : new(ExitCode.Refused, code, detail);
 }

@@ -26,7 +26,8 @@ internal static class Hints
             ReasonKind.NoCertificatePath => $"{byCode}; if a CA was rotated, get the newest bundle",
             ReasonKind.CaKeyMissing =>
                 $"if this CA's key is in the safe, fetch it for this command; if another site or officer has it, 'vaultgrid ca refresh-lists --only' names your own CAs; otherwise {byCode}",
-            ReasonKind.TotalExhausted or ReasonKind.TotalTooSmall => "'vaultgrid key limits KEY' shows what is left of each total",
+            ReasonKind.TotalExhausted or ReasonKind.TotalTooSmall or ReasonKind.TotalFreesTooLate =>
+                "'vaultgrid key limits KEY' shows what is left of each total",
             ReasonKind.PossiblyPaid => "don't refund the order; docs/build/payments.md says how to go on",
             ReasonKind.LedgerWithoutMajority or ReasonKind.LedgerCatchingUp or ReasonKind.LedgerOvertaken =>
                 "'vaultgrid wallet status' shows which accounts wait, and docs/operate/recovery.md what to do",

@@ -168,7 +168,7 @@ public sealed class OwnCallPayer
         var signed = await SignAsync(from, payment, order, payeePath, cancellationToken).ConfigureAwait(false);
 
         // A freeze can last for days, so a frozen payment doesn't keep its nonce either.
-        var isRefused = signed.Refusal is { Hold: SigningHold.Blocked or SigningHold.Final } or { Reason.Kind: ReasonKind.Frozen };
+        var isRefused = signed.Refusal is { Hold: SigningHold.Blocked or SigningHold.Final } or { Code: RefusalCode.KeyFrozen };
         if (isRefused && payment is { RequestId: null, State: PaymentStates.Unsigned })
             _ = await _grid
                 .Wallet.CancelAsync(from.Name, payment.Id, new ReplacementOrder { FreeId = true }, cancellationToken)

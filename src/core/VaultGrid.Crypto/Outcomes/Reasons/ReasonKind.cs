@@ -21,6 +21,9 @@ public enum ReasonKind
     /// <summary>Too few holders of the account's ledger answer. The account goes on when they are back.</summary>
     LedgerWithoutMajority,
 
+    /// <summary>The database has forgotten the account, and an operator must open it again.</summary>
+    AccountForgotten,
+
     /// <summary>The wallet is still reading the transactions that the address sent without the wallet.</summary>
     HistoryUnread,
 
@@ -51,6 +54,9 @@ public enum ReasonKind
     /// <summary>A total can't cover the amount, however long the caller waits. Fact: <c>total</c>.</summary>
     TotalTooSmall,
 
+    /// <summary>The payment expires before a total has room again. Facts: <c>total</c>, <c>until</c>.</summary>
+    TotalFreesTooLate,
+
     /// <summary>The transaction could spend deposits that are frozen or not cleared.</summary>
     FundsHeld,
 
@@ -75,7 +81,7 @@ public enum ReasonKind
     /// <summary>The account has as many payments under way as the wallet allows.</summary>
     TooManyPayments,
 
-    /// <summary>A payout of the batch can't be ordered as written. Fact: <c>payout</c>.</summary>
+    /// <summary>A payout of the batch can't be ordered or cancelled. Its id may be paid already. Fact: <c>payout</c>.</summary>
     PayoutRefused,
 
     /// <summary>A node that the payment's request names as a keeper is down.</summary>
@@ -107,6 +113,9 @@ public enum ReasonKind
 
     /// <summary>Nothing holds the payment up on its way into a final block.</summary>
     InProgress,
+
+    /// <summary>The payment waits for something that has no name of its own. The sentence says what.</summary>
+    Other,
 
     /// <summary>The cluster belongs to another site, which the caller must ask.</summary>
     OtherSite,

@@ -2,7 +2,7 @@ using System.Collections.Frozen;
 
 namespace VaultGrid;
 
-/// <summary>The table of reasons: each one's stable name, what ends it, and how it holds up a signature.</summary>
+/// <summary>The table of reasons: each one's stable name, and what ends it.</summary>
 public static class ReasonKinds
 {
     private static readonly FrozenDictionary<string, ReasonKind> ByName = Enum.GetValues<ReasonKind>()
@@ -33,8 +33,6 @@ public static class ReasonKinds
             _ => code.IsRetriable() ? ReasonKind.Outage : null,
         };
 
-    internal static SigningHold Hold(this ReasonKind kind) => RowOf(kind).Hold;
-
     internal static ReasonKind? Find(string name) => ByName.TryGetValue(name, out var kind) ? kind : null;
 
 #pragma warning disable CS8524 // There is no default arm, so that a kind without a row doesn't compile (CS8509).
@@ -47,35 +45,38 @@ public static class ReasonKinds
             ReasonKind.LedgerOvertaken => new("ledger-overtaken", Remedies.Retry),
             ReasonKind.LedgerCatchingUp => new("ledger-catching-up", Remedies.Time),
             ReasonKind.LedgerWithoutMajority => new("ledger-without-majority", Remedies.Time),
+            ReasonKind.AccountForgotten => new("account-forgotten", Remedies.Person),
             ReasonKind.HistoryUnread => new("history-unread", Remedies.Time),
             ReasonKind.PossiblyPaid => new("possibly-paid", Remedies.Person),
-            ReasonKind.ApprovalsMissing => new("approvals-missing", Remedies.Person, SigningHold.Approvals),
-            ReasonKind.Delay => new("delay", Remedies.Time, SigningHold.Deferred),
-            ReasonKind.ScreeningPending => new("screening-pending", Remedies.Time, SigningHold.Deferred),
-            ReasonKind.DepositsUnread => new("deposits-unread", Remedies.Time, SigningHold.Deferred),
-            ReasonKind.Frozen => new("frozen", Remedies.Person, SigningHold.Deferred),
-            ReasonKind.NotPermitted => new("not-permitted", Remedies.Person, SigningHold.Blocked),
-            ReasonKind.TotalExhausted => new("total-exhausted", Remedies.Time, SigningHold.Blocked),
-            ReasonKind.TotalTooSmall => new("total-too-small", Remedies.Person, SigningHold.Blocked),
-            ReasonKind.FundsHeld => new("funds-held", Remedies.Person, SigningHold.Blocked),
-            ReasonKind.PermitEnded => new("permit-ended", Remedies.Nothing, SigningHold.Blocked),
-            ReasonKind.ScreeningRefused => new("screening-refused", Remedies.Nothing, SigningHold.Final),
-            ReasonKind.OwnCallDenied => new("own-call-denied", Remedies.Nothing, SigningHold.Final),
-            ReasonKind.TransactionMismatch => new("transaction-mismatch", Remedies.Nothing, SigningHold.Final),
+            ReasonKind.ApprovalsMissing => new("approvals-missing", Remedies.Person),
+            ReasonKind.Delay => new("delay", Remedies.Time),
+            ReasonKind.ScreeningPending => new("screening-pending", Remedies.Time),
+            ReasonKind.DepositsUnread => new("deposits-unread", Remedies.Time),
+            ReasonKind.Frozen => new("frozen", Remedies.Person),
+            ReasonKind.NotPermitted => new("not-permitted", Remedies.Person),
+            ReasonKind.TotalExhausted => new("total-exhausted", Remedies.Time),
+            ReasonKind.TotalTooSmall => new("total-too-small", Remedies.Person),
+            ReasonKind.TotalFreesTooLate => new("total-frees-too-late", Remedies.Person),
+            ReasonKind.FundsHeld => new("funds-held", Remedies.Person),
+            ReasonKind.PermitEnded => new("permit-ended", Remedies.Nothing),
+            ReasonKind.ScreeningRefused => new("screening-refused", Remedies.Nothing),
+            ReasonKind.OwnCallDenied => new("own-call-denied", Remedies.Nothing),
+            ReasonKind.TransactionMismatch => new("transaction-mismatch", Remedies.Nothing),
             ReasonKind.InsufficientFunds => new("insufficient-funds", Remedies.Person),
             ReasonKind.FeeAboveCeiling => new("fee-above-ceiling", Remedies.Time),
             ReasonKind.TooManyPayments => new("too-many-payments", Remedies.Time),
-            ReasonKind.PayoutRefused => new("payout-refused", Remedies.Nothing),
+            ReasonKind.PayoutRefused => new("payout-refused", Remedies.Person),
             ReasonKind.KeeperUnavailable => new("keeper-unavailable", Remedies.Person),
             ReasonKind.CallerSignature => new("caller-signature", Remedies.Retry),
             ReasonKind.EarlierPayment => new("earlier-payment", Remedies.Time),
             ReasonKind.NonceGap => new("nonce-gap", Remedies.Person),
             ReasonKind.Underpriced => new("underpriced", Remedies.Time),
-            ReasonKind.BroadcastFailed => new("broadcast-failed", Remedies.Retry),
+            ReasonKind.BroadcastFailed => new("broadcast-failed", Remedies.Time),
             ReasonKind.NotReplaced => new("not-replaced", Remedies.Time),
             ReasonKind.Displaced => new("displaced", Remedies.Time),
             ReasonKind.InputReorged => new("input-reorged", Remedies.Person),
             ReasonKind.InProgress => new("in-progress", Remedies.Time),
+            ReasonKind.Other => new("other", Remedies.Person),
             ReasonKind.OtherSite => new("other-site", Remedies.Nothing),
             ReasonKind.SiteRevocationsStale => new("site-revocations-stale", Remedies.Person),
             ReasonKind.CertificateRefused => new("certificate-refused", Remedies.Person),
@@ -89,5 +90,5 @@ public static class ReasonKinds
         };
 #pragma warning restore CS8524
 
-    private readonly record struct Row(string Name, string Remedy, SigningHold Hold = SigningHold.None);
+    private readonly record struct Row(string Name, string Remedy);
 }

@@ -59,20 +59,7 @@ public static class SentenceReader
     public static RefusalReason? ReadPayment(string? detail) => detail is null ? null : ReadTotal(detail) ?? Match(PaymentPhrases, detail);
 
     /// <summary>The short total that a sentence tells of; null if it tells of none.</summary>
-    public static RefusalReason? ReadTotal(string? detail)
-    {
-        if (detail?.Split(": this takes ", 2) is not [var redacted, var advice])
-            return null;
-
-        var until = TimeAfter(advice, "enough is free at ");
-        var kind = until is null ? ReasonKind.TotalTooSmall : ReasonKind.TotalExhausted;
-        return new(kind)
-        {
-            Until = until,
-            Total = ReadShortage(advice),
-            RedactedDetail = redacted,
-        };
-    }
+    public static RefusalReason? ReadTotal(string? detail) => ReadAdvice(detail) is { Total: not null } reason ? reason : null;
 
     internal static RefusalReason? ReadRefusal(RefusalCode code, string detail)
     {
@@ -85,11 +72,29 @@ public static class SentenceReader
     private static RefusalReason? ReadSpecific(RefusalCode code, string detail) =>
         code switch
         {
-            RefusalCode.PolicyRules => ReadTotal(detail),
+            RefusalCode.PolicyRules => ReadAdvice(detail),
             RefusalCode.StateStale when Has(detail, "site '") && Has(detail, "Admin CA") => ReasonKind.SiteRevocationsStale,
             RefusalCode.CallerUnauthenticated => ReadCertificate(detail),
             _ => Match(RefusalPhrases.Where(row => row.Code == code).Select(row => (row.Phrase, row.Kind)), detail),
         };
+
+    // Under policy.rules even advice that can't be parsed counts, so that it is redacted.
+    private static RefusalReason? ReadAdvice(string? detail)
+    {
+        if (detail?.Split(": this takes ", 2) is not [var redacted, var advice])
+            return null;
+
+        var until = TimeAfter(advice, "enough is free at ");
+        var kind = until is null ? ReasonKind.TotalTooSmall : ReasonKind.TotalExhausted;
+        if (Has(advice, "; it expires at "))
+            kind = ReasonKind.TotalFreesTooLate;
+        return new(kind)
+        {
+            Until = until,
+            Total = ReadShortage(advice),
+            RedactedDetail = redacted,
+        };
+    }
 
     private static RefusalReason? ReadCertificate(string detail) =>
         RefusalCodes.TryParse(detail.Split(':')[0], out var cause) ? new(ReasonKind.CertificateRefused) { Cause = cause.Name() } : null;

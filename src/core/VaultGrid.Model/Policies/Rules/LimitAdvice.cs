@@ -14,7 +14,7 @@ public static class LimitAdvice
         ArgumentNullException.ThrowIfNull(refusal);
         ArgumentNullException.ThrowIfNull(total);
         var kind = freeAt is null ? ReasonKind.TotalTooSmall : ReasonKind.TotalExhausted;
-        var redacted = refusal.Reason?.RedactedDetail ?? refusal.Detail;
+        var redacted = refusal.Reason?.RedactedDetail ?? SentenceReader.ReadTotal(refusal.Detail)?.RedactedDetail ?? refusal.Detail;
         return refusal with
         {
             Detail = Render(redacted, total, WayOut(total, freeAt)),
@@ -39,7 +39,16 @@ public static class LimitAdvice
             return refusal;
 
         var tooLate = $"it expires at {UtcTime.Format(expires)}, before enough is free at {UtcTime.Format(freeAt)}";
-        return refusal with { Detail = Render(redacted, total, $"{tooLate}: raise the total, or cancel it and order anew then") };
+        return refusal with
+        {
+            Detail = Render(redacted, total, $"{tooLate}: raise the total, or cancel it and order anew then"),
+            Reason = new(ReasonKind.TotalFreesTooLate)
+            {
+                Total = total,
+                Until = freeAt,
+                RedactedDetail = redacted,
+            },
+        };
     }
 
     private static string Render(string redacted, TotalShortage total, string wayOut)

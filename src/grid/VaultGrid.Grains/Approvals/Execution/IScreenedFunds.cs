@@ -36,9 +36,12 @@ internal sealed record Spending(SignRequest Request, RequestReport Report, KeyPo
     public static Refusal Unread(ulong block) =>
         NotYet($"the watcher has read only to block {block}: see 'vaultgrid wallet watch', and ask again");
 
-    /// <summary>Refuses what can't be told now.</summary>
-    public static Refusal NotYet(string why) =>
-        new(RefusalCode.ScreeningWaits, $"deposits are screened, and {why}") { Reason = ReasonKind.DepositsUnread };
+    /// <summary>Refuses what can't be told now. The nonce is that of an earlier transaction which must be mined first.</summary>
+    public static Refusal NotYet(string why, ulong? nonce = null) =>
+        new(RefusalCode.ScreeningWaits, $"deposits are screened, and {why}")
+        {
+            Reason = new(ReasonKind.DepositsUnread) { Nonce = (long?)nonce },
+        };
 
     /// <summary>Refuses as <see cref="Unjudged"/> does, unless the quorum has waived that.</summary>
     public Refusal? Doubt(string why) => IsWaived ? null : Unjudged(why);

@@ -17,7 +17,7 @@ internal sealed class ForgottenTransfers(IGrainFactory grains, IWalletStore acco
         foreach (var account in deposits.Select(deposit => deposit.Account).Distinct())
         {
             if (await grains.Account(account).GlanceAsync(cancellationToken) is { Refill: not null, Waits: { } why })
-                return new Refusal(RefusalCode.GridUnavailable, why);
+                return new Refusal(RefusalCode.GridUnavailable, why) { Reason = ReasonKind.LedgerCatchingUp };
         }
 
         foreach (var deposit in deposits.Where(deposit => deposit is { Party: not null, Reference: not null }).DistinctBy(one => one.Party))
@@ -25,7 +25,7 @@ internal sealed class ForgottenTransfers(IGrainFactory grains, IWalletStore acco
             foreach (var sender in await accounts.ListAtAsync(deposit.Chain, deposit.Party!, cancellationToken))
             {
                 if (sender.Key is not null && (await grains.Account(sender.Name).GlanceAsync(cancellationToken)).Waits is { } why)
-                    return new Refusal(RefusalCode.GridUnavailable, why);
+                    return new Refusal(RefusalCode.GridUnavailable, why) { Reason = ReasonKind.LedgerCatchingUp };
             }
         }
 

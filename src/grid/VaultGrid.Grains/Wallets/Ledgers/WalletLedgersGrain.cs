@@ -97,7 +97,7 @@ internal sealed partial class WalletLedgersGrain(
         if ((await IndexJournalAsync(cancellationToken)).Refusal is { } unindexed)
             return unindexed.ToRefusal();
         return (await journal.UnopenedAsync()).Find(noted => noted.Account == owner) is { } lost
-            ? new Refusal(RefusalCode.GridUnavailable, JournalIndex.ReopenAdvice(lost))
+            ? new Refusal(RefusalCode.GridUnavailable, JournalIndex.ReopenAdvice(lost)) { Reason = ReasonKind.AccountForgotten }
             : WalletRefusals.NoAccount(account);
     }
 

@@ -109,7 +109,7 @@ internal sealed partial class PaymentSending(
         {
             await state.ChangeAsync([
                 .. unlogged.Select(payment =>
-                    (payment, payment with { Detail = $"it is not sent yet: {refusal.Detail}", Reason = refusal.Reason })
+                    (payment, payment with { Detail = $"it is not sent yet: {refusal.Detail}", Reason = refusal.WaitReason() })
                 ),
             ]);
             return false;

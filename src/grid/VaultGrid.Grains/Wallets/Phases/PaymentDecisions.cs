@@ -196,7 +196,7 @@ internal static class PaymentDecisions
             {
                 State = PaymentState.AwaitsNode,
                 Detail = $"the blockchain nodes don't take it now, and it is sent again: {answer.Detail}",
-                Reason = ReasonKind.BroadcastFailed,
+                Reason = ReasonOf(answer.Verdict),
             },
         };
     }
@@ -278,6 +278,14 @@ internal static class PaymentDecisions
             IsRejected = carrier.IsRejected,
             IsAbandoned = carrier.IsAbandoned,
             Changed = carrier.Changed,
+        };
+
+    private static ReasonKind ReasonOf(SendVerdict verdict) =>
+        verdict switch
+        {
+            SendVerdict.InsufficientFunds => ReasonKind.InsufficientFunds,
+            SendVerdict.Underpriced => ReasonKind.Underpriced,
+            _ => ReasonKind.BroadcastFailed,
         };
 
     private static Payment WaitingForSigner(this Payment payment)

@@ -44,7 +44,7 @@ internal sealed class KeyManagerSocket(RelayOptions options) : IDeviceRegistrar
                     ?? throw new JsonException();
             var problem = await response.Content.ReadFromJsonAsync(VaultGridJson.Answers.ProblemDetails, cancellationToken);
             return problem is not null && RefusalCodes.TryParse(problem.Code, out var code)
-                ? new Refusal(code, problem.Detail)
+                ? new Refusal(code, problem.Detail) { Reason = problem.Reason }
                 : throw new JsonException();
         }
         catch (Exception fault)

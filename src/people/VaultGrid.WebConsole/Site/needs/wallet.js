@@ -35,7 +35,7 @@ function troubleOf(payment) {
   if (payment.state === 'unknown') return ['bad', 'may have been paid'];
   if (payment.state === 'unsigned') return null;
   if (payment.blockedBy) return ['warn', 'blocked'];
-  if (payment.detail && payment.reason?.name !== 'in-progress') return ['warn', 'stuck'];
+  if (payment.reason && payment.reason.name !== 'in-progress') return ['warn', 'stuck'];
   return -msUntil(payment.changed) > SLOW_MS && ['warn', ['sent ', relative(payment.changed)]];
 }
 

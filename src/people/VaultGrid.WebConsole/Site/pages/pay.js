@@ -10,7 +10,6 @@ import { accountOf, accountPath, balancesOf, canPayFrom } from '../wallet/accoun
 import { balanceTiles } from '../wallet/balances.js';
 import { amountInput, forget, nextOrder, preview, send } from '../wallet/ordering.js';
 import { inShort, payeeOf, paymentPage } from '../wallet/payments.js';
-import { shortageOf } from '../words.js';
 
 async function review(account, typed) {
   const order = Object.fromEntries(Object.entries(typed).map(([name, value]) => [name, value.trim() || undefined]));
@@ -31,7 +30,7 @@ async function review(account, typed) {
       Purpose: quoted(built.purpose),
     }),
     built.warnings.map(warning),
-    built.reason?.total && warning(shortageOf(built.reason)),
+    built.reason?.total && warning(built.detail),
     aside(
       'It is paid once the key’s administrators have approved it.',
       // The wallet names the gaps only when it files the request.

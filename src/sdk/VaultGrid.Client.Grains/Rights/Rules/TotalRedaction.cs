@@ -59,11 +59,13 @@ internal static class TotalRedaction
             : problem;
 
     private static RefusalReason? Redact(RefusalReason? reason) =>
-        reason is { RedactedDetail: not null } ? new(ReasonKind.NotPermitted) { Payout = reason.Payout } : reason;
+        reason is { RedactedDetail: not null } or { Total: not null } ? new(ReasonKind.NotPermitted) { Payout = reason.Payout } : reason;
 
     // A stored sentence may quote a total without having it as its reason, as that of a dropped payment does.
     private static string? RedactedDetail(string? detail, RefusalReason? reason) =>
-        reason?.RedactedDetail ?? SentenceReader.ReadTotal(detail)?.RedactedDetail;
+        reason?.RedactedDetail
+        ?? SentenceReader.ReadTotal(detail)?.RedactedDetail
+        ?? (reason?.Total is null ? null : "the key's rules do not permit this now");
 
     // Records compare lists by reference, so an unchanged list must stay the same object.
     private static IReadOnlyList<T> RedactEach<T>(IReadOnlyList<T> items, Func<T, T> redact)

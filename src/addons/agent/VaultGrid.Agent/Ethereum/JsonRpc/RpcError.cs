@@ -1,5 +1,7 @@
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using VaultGrid.Chain.Evm;
+using VaultGrid.Client.Json;
 using VaultGrid.Model.Json;
 
 namespace VaultGrid.Agent.Ethereum;
@@ -40,7 +42,10 @@ internal sealed record RpcError(long Code, string Message, JsonNode? Data = null
     {
         // Libraries tell a lack of funds by these words.
         var message = refusal.Code == RefusalCode.ChainFunds ? $"insufficient funds: {refusal.Detail}" : refusal.Detail;
-        return new(CodeOf(refusal.Code), message, new JsonObject { ["code"] = refusal.Code.Name() });
+        var data = new JsonObject { ["code"] = refusal.Code.Name() };
+        if (refusal.Reason is { } reason)
+            data["reason"] = JsonSerializer.SerializeToNode(reason, VaultGridJson.Answers.RefusalReason);
+        return new(CodeOf(refusal.Code), message, data);
     }
 
     public static RpcError Of(SignResult.AwaitingApproval request)

@@ -18,6 +18,9 @@ internal static class FreezeNotes
                 $"the deposit is {found.Screening.State.Name()}, but a restored database would forget that ({unnoted.Detail}): "
                     + "send the same verdict again, or back the database up"
             )
+            {
+                Reason = unnoted.ToRefusal().Reason ?? ReasonKind.Outage,
+            }
             : judged;
     }
 

@@ -76,8 +76,8 @@ internal sealed class PaymentDropper(
     public async Task<Payment> ExpireAsync(Payment payment, PaymentVersion version, CancellationToken cancellationToken)
     {
         var lastCheck = await CheckBeforeDropAsync(payment, cancellationToken);
-        if (!lastCheck.Is(out var current, out _))
-            return payment;
+        if (!lastCheck.Is(out var current, out var refusal))
+            return await RecordIfPossiblyPaidAsync(payment, version, refusal);
         if (current.State == PaymentState.Unknown)
             return current;
         return await DropPendingAsync(
@@ -90,9 +90,13 @@ internal sealed class PaymentDropper(
     /// <summary>Drops a transaction whose signing request a newer policy has invalidated.</summary>
     public async Task DropSupersededAsync(Payment payment, string why, CancellationToken cancellationToken)
     {
-        if (await checks.BeforeDropAsync(payment) is not null)
-            return;
         var version = payment.Pending()!;
+        if (await checks.BeforeDropAsync(payment) is { } refusal)
+        {
+            await RecordIfPossiblyPaidAsync(payment, version, refusal);
+            return;
+        }
+
         using var held = await locks.TakeAsync(version.RequestId!.Value, cancellationToken);
         await results.RecordLostAnswerAsync(payment, version, cancellationToken);
         var withdrawn = await requests.WithdrawAsync(payment, version, why, cancellationToken);
@@ -132,6 +136,10 @@ internal sealed class PaymentDropper(
 
     // A rejection outranks a cancellation: it hides whether an earlier attempt lost a signature, so no caller may free the id.
     private static bool WasSignedOrRejected(RequestReport report) => report.State == RequestState.Done || report.IsRejected();
+
+    // Other obstacles to a drop pass by themselves. This one needs a person, so the payment must show it.
+    private Task<Payment> RecordIfPossiblyPaidAsync(Payment payment, PaymentVersion version, Refusal refusal) =>
+        refusal.Reason?.Kind == ReasonKind.PossiblyPaid ? results.RecordWaitAsync(payment, version, refusal) : Task.FromResult(payment);
 
     private async Task<Outcome<Payment>> SyncWithChainAsync(Payment payment, CancellationToken cancellationToken)
     {

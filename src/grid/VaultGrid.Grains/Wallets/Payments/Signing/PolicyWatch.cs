@@ -23,7 +23,7 @@ internal sealed class PolicyWatch(
         // A key that is gone may be restored, so its payments wait until they are cancelled or expire.
         var found = await accountTerms.ReadAsync(cancellationToken);
         var hindrance = found.Refusal is { } refusal ? $"its key can't sign now ({refusal.Detail})" : null;
-        var reason = hindrance is null ? null : new RefusalReason(ReasonKind.Outage);
+        var reason = found.Refusal?.WaitReason();
         var unsigned = state.UnderWay.Where(payment => payment.NeedsRequest());
         await state.ChangeAsync([
             .. unsigned.Select(payment => (payment, payment with { Hindrance = hindrance, HindranceReason = reason })),

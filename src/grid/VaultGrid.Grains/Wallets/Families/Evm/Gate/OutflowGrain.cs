@@ -62,7 +62,8 @@ internal sealed class OutflowGrain([Kept("outflow")] Kept<OutflowState> kept, ID
         var unknown = state.FirstUnknown(mined);
         if (!held.IsZero && unknown < outflow.Nonce && await address.MayBeSentAsync(unknown, cancellationToken))
             return Spending.NotYet(
-                $"an earlier transaction, with nonce {unknown}, is in no block that the watcher has read: wait, or speed it up"
+                $"an earlier transaction, with nonce {unknown}, is in no block that the watcher has read: wait, or speed it up",
+                unknown
             );
 
         var measured = address.MayLackDeposits ? [] : state.Unjudged;
