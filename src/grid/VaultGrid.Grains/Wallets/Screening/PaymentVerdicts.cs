@@ -40,7 +40,8 @@ internal sealed class PaymentVerdicts(
     /// <summary>Requests or reads the verdicts on these payments, and drops the payments that were refused.</summary>
     public async Task ApplyAsync(List<Payment> payments, CancellationToken cancellationToken)
     {
-        _hasNewVerdicts |= await screening.ReadAsync(payments, cancellationToken);
+        var hasReadVerdicts = await screening.ReadAsync(payments, cancellationToken);
+        _hasNewVerdicts |= hasReadVerdicts;
         foreach (var id in payments.Where(ScreenedPayments.IsOpen).Select(payment => payment.Id))
         {
             var payment = await state.FindAsync(id);
