@@ -16,6 +16,9 @@ public sealed class CoverageTests
     public void Listed_lives_must_reach_every_mark() => Assert.Empty(Marks.Except(ListedLife.All().SelectMany(life => life.Reaches)));
 
     [Fact]
+    public void Former_failures_name_only_features_and_steps_that_exist() => Assert.NotEmpty(ListedLife.FormerFailures().ToList());
+
+    [Fact]
     public void Run_misses_a_mark_that_no_life_has_reached() => Assert.Equal(["no life has reached Swept"], MissesOf(AllBut(Mark.Swept)));
 
     [Fact]

@@ -10,9 +10,10 @@ public sealed class SimulatedLifeTests
     {
         await using var told = new StringWriter();
         var first = Seeded.New(out _).Next(1_000_000_000);
-        var drawn = Enumerable.Range(first, Soak.IsOn ? 500 : 0).Select(seed => new ListedLife(Plan.Draw(seed)));
+        var drawn = Enumerable.Range(first, 500).Select(seed => new ListedLife(Plan.Draw(seed)));
+        var more = Soak.IsOn ? ListedLife.FormerFailures().Concat(drawn) : [];
 
-        var isAsListed = await new Exploration(told, shrinks: Soak.IsOn ? 1 : 0).RunAsync([.. ListedLife.All(), .. drawn], workers: 2);
+        var isAsListed = await new Exploration(told, shrinks: Soak.IsOn ? 1 : 0).RunAsync([.. ListedLife.All(), .. more], workers: 2);
 
         Assert.True(isAsListed, told.ToString());
     }

@@ -38,7 +38,7 @@ internal static class Lull
         }
 
         var (away, hangs) = (dice.Of(dispensable), dice.OneIn(2));
-        scene.World.Trace.Tell($"node {away.Node} stays {(hangs ? "hung" : "dead")}");
+        scene.World.Trace.Tell($"node {away.Node} {(hangs ? "hangs" : "dies")}, and stays so");
         (hangs ? (Action)away.Pause : away.Kill)();
         await troubles[Part.Grid].DuringAsync(() => judge.DemandAsync(isHolderAway: true));
         away.Resume();

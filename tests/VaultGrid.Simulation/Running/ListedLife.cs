@@ -9,6 +9,8 @@ internal sealed record ListedLife(Plan Plan, Promise? Breaks = null, params IRea
 
     public static IEnumerable<ListedLife> All() => [.. In("lives.txt"), .. In("known-failures.txt")];
 
+    public static IEnumerable<ListedLife> FormerFailures() => In("former-failures.txt");
+
     /// <summary>Null where it has ended as expected.</summary>
     public string? Surprise(LifeReport report)
     {

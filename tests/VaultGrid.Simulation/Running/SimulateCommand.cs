@@ -18,7 +18,8 @@ internal sealed class SimulateCommand : RootCommand
     private readonly Option<int?> _from = Number("--from", "The first of them; else it is drawn", min: 0, int.MaxValue - MaxCount);
     private readonly Option<int?> _shrink = Number("--shrink", "Shrink so many failures; else one", min: 0);
     private readonly Option<int?> _workers = Number("--workers", "Lives at a time; else one for each processor", min: 1);
-    private readonly Option<Promise?> _hunt = new("--hunt") { Description = "Treat this known failure as a new one", HelpName = "promise" };
+    private readonly Option<bool> _former = new("--former") { Description = "Run former-failures.txt instead of the listed lives" };
+    private readonly Option<string?> _hunt = new("--hunt") { Description = "Treat this known failure as a new one", HelpName = "promise" };
     private readonly Option<bool> _verbose = new("--verbose") { Description = "Name the marks and save the calls of every life" };
 
     public SimulateCommand()
@@ -30,7 +31,7 @@ internal sealed class SimulateCommand : RootCommand
         )
     {
         Add(_lives);
-        foreach (var option in (Option[])[_seeds, _from, _shrink, _workers, _hunt, _verbose])
+        foreach (var option in (Option[])[_seeds, _from, _former, _shrink, _workers, _hunt, _verbose])
             Add(option);
         SetAction(ExploreAsync);
     }
@@ -68,6 +69,11 @@ internal sealed class SimulateCommand : RootCommand
             },
         };
 
+    private static Promise KnownFailure(string name) =>
+        Enum.TryParse<Promise>(name, ignoreCase: true, out var promise) && ListedLife.Known.Contains(promise)
+            ? promise
+            : throw new FormatException($"--hunt takes a known failure: {string.Join(", ", ListedLife.Known)}");
+
     private async Task<int> ExploreAsync(ParseResult given, CancellationToken interruption)
     {
         List<ListedLife> lives = [.. Choose(given)];
@@ -75,7 +81,7 @@ internal sealed class SimulateCommand : RootCommand
         await Console.Error.WriteLineAsync($"lives to run: {lives.Count}{seeds}");
         var run = new Exploration(Console.Out, given.GetValue(_shrink) ?? 1, interruption)
         {
-            Hunted = given.GetValue(_hunt),
+            Hunted = given.GetValue(_hunt) is { } name ? KnownFailure(name) : null,
             TellsAll = given.GetValue(_verbose),
         };
         return await run.RunAsync(lives, given.GetValue(_workers) ?? Environment.ProcessorCount) ? 0 : 1;
@@ -86,6 +92,8 @@ internal sealed class SimulateCommand : RootCommand
         var named = given.GetValue(_lives) ?? [];
         if (Array.Find(named, word => word.StartsWith("--", StringComparison.Ordinal)) is { } unknown)
             throw new FormatException($"there is no option {unknown}: see --help");
+        if (given.GetValue(_former) && (named is not [] || given.GetValue(_seeds) is not null))
+            throw new FormatException("--former takes neither lives nor --seeds");
         if (given.GetValue(_seeds) is { } count)
         {
             if (named is not [])
@@ -96,6 +104,8 @@ internal sealed class SimulateCommand : RootCommand
 
         if (given.GetValue(_from) is not null)
             throw new FormatException("--from needs --seeds");
+        if (given.GetValue(_former))
+            return ListedLife.FormerFailures();
         if (named is [] && Environment.GetEnvironmentVariable("VAULTGRID_SEED") is { Length: > 0 } chosen)
             named = [chosen];
         return named is [] ? ListedLife.All() : named.Select(text => new ListedLife(Plan.Parse(text)));
