@@ -8,11 +8,7 @@ public sealed class TotalsPreviewTests(SweepSite site) : IClassFixture<SweepSite
     // Each cluster of the dealt key has two nodes, which have half of a total each.
     // With more nines, an amount leaves no room for its fee.
     [Theory, InlineData(KeyCustody.Copied, "1.9", "5.9"), InlineData(KeyCustody.Dealt, "0.9", "2.9")]
-    public async Task Preview_goes_by_the_total_of_the_permit_that_would_sign(
-        KeyCustody custody,
-        string ownCall,
-        string approved
-    )
+    public async Task Preview_goes_by_the_total_of_the_permit_that_would_sign(KeyCustody custody, string ownCall, string approved)
     {
         string[] rules = ["permit transfer total 2 ETH in 1d fee 0.01 ETH by local", "permit transfer total 6 ETH in 1d fee 0.01 ETH"];
         var key = await site.MakeKeyAsync(custody, site.PolicyOf(custody, rules));
