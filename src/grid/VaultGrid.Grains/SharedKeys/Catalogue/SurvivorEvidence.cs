@@ -18,8 +18,8 @@ internal sealed class SurvivorEvidence(SharedKeyDesk desk, IGrainFactory grains,
             ? known.Statements.Length <= EnclaveDocuments.Certified(known.Certified.Span).Value.Version.Faulty
             : refusal.Code == RefusalCode.KeyUnknown;
 
-        // Across sites, the site that knows the policy writes the restore.
-        if (!isBeyondRepair || !desk.Sites.All.IsEmpty)
+        // Across sites, a site that knows the key writes the restore. Each site asks only its own nodes.
+        if (!isBeyondRepair || (known is null && !desk.Sites.All.IsEmpty))
             return told;
 
         var catalogued = known is null ? null : EnclaveDocuments.Evidence(known.Evidence.Span).Value;
