@@ -8,8 +8,8 @@ public sealed class SecondFailoverTests : SimulatedDeskTests
     // More enclave calls and commits than an account needs to take one address back from its ledger.
     private const int ActsOfRecovery = 20;
 
-    [Fact]
-    public async Task Deposit_is_found_again_wherever_a_second_failover_interrupts_the_recovery_of_its_address()
+    [Theory, InlineData(false), InlineData(true)]
+    public async Task Deposit_is_found_again_wherever_a_second_failover_interrupts_the_recovery_of_its_address(bool losesOneAct)
     {
         await OpenAsync("evm+cluster-key+slow-polls");
         var (world, token) = (Scene.World, VaultSite.Cancellation);
@@ -24,7 +24,7 @@ public sealed class SecondFailoverTests : SimulatedDeskTests
             await Scene.Mishaps.FailOverAsync(dice);
             var recovering = RecoverAsync().WhyNot();
             await world.AwaitActsAsync(acts);
-            await Scene.Mishaps.FailOverAsync(dice);
+            await (losesOneAct ? LoseNextActAsync() : Scene.Mishaps.FailOverAsync(dice));
             await recovering;
 
             await InsistAsync($"the deposit, with a second failover after {acts} acts", async () =>
@@ -36,5 +36,13 @@ public sealed class SecondFailoverTests : SimulatedDeskTests
         }
 
         Task RecoverAsync() => Wallet.GetAddressAsync(Desk.Hot.Name, address.Customer, null, token).OrSetback();
+    }
+
+    private async Task LoseNextActAsync()
+    {
+        var database = Scene.Estate.Home.Database;
+        var copy = database.Copy();
+        await Scene.World.AwaitActsAsync(1);
+        database.GoBackTo(copy);
     }
 }

@@ -14,6 +14,7 @@ internal sealed class CheckOrder(IGrainFactory grains, WalletRequests requests, 
     ) =>
         new([
             new KeyFreezeCheck(freezes),
+            // Reads the policy and its delay, which HeldFundsCheck and PolicyDelayCheck use.
             new ApprovalsCheck(requests, state, time),
             new HeldFundsCheck(requests, gate),
             externalCheck,

@@ -7,7 +7,7 @@ internal sealed partial class ChainWatcher
 {
     private static readonly Refusal Overtaken = new(
         RefusalCode.GridUnavailable,
-        "another silo has just moved this chain's watcher on; try again"
+        "another silo has just moved this chain's watcher on, or a rescan has begun anew; try again"
     );
 
     private readonly GrainLock _commits = new();

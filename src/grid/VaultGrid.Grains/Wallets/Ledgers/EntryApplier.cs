@@ -40,12 +40,15 @@ internal sealed class EntryApplier(
     /// <summary>Ends a replay: rewrites moved addresses' paths, starts the rescan for restored addresses, and clears the alarm.</summary>
     public async Task<Refusal?> FinishAsync(LedgerReplica replica)
     {
-        if (replica.State.IsMoving)
-            await deposits.RewritePathsAsync();
-        if (replica.State.RescanFrom is { } block)
+        // A rollback can undo the deposit tables' last commit unnoticed. It can't undo both passes and keep the save between them.
+        if (replica.State is { IsMoving: true } or { RescanFrom: not null })
         {
-            if (await deposits.RescanAsync(block) is { } refusal)
-                return LedgerRefusals.AddressesNotRestored(row.Account.Name, refusal);
+            if (await RewriteAndRescanAsync(replica) is { } firstFailure)
+                return firstFailure;
+            if (!await row.SaveAsync(replica))
+                return LedgerRefusals.Stale;
+            if (await RewriteAndRescanAsync(replica) is { } secondFailure)
+                return secondFailure;
         }
 
         // The raised alarm is saved before it is cleared, so that the two events get rising versions.
@@ -58,6 +61,16 @@ internal sealed class EntryApplier(
         return null;
 
         static bool HasAlarm(LedgerState? state) => state?.Refilled is { IsComplete: false };
+    }
+
+    private async Task<Refusal?> RewriteAndRescanAsync(LedgerReplica replica)
+    {
+        if (replica.State.IsMoving)
+            await deposits.RewritePathsAsync();
+        if (replica.State.RescanFrom is not { } block)
+            return null;
+        var refusal = await deposits.RescanAsync(block);
+        return refusal is null ? null : LedgerRefusals.AddressesNotRestored(row.Account.Name, refusal);
     }
 
     // Deposit rows are written in transactions of their own, which a rollback could undo without touching the account's row. So the pass

@@ -55,7 +55,10 @@ internal static class LedgerRefusals
         WithoutMajority($"no node answers that could hold the ledger of '{account}': start one");
 
     public static Refusal AddressesNotRestored(string account, Refusal cause) =>
-        Behind($"'{account}' can't take its deposit addresses back yet ({cause.Detail})");
+        Behind($"'{account}' can't take its deposit addresses back yet ({cause.Detail})") with
+        {
+            Reason = cause.Code.IsRetriable() ? ReasonKind.LedgerCatchingUp : ReasonKind.Other,
+        };
 
     /// <summary>The database is not known to have applied the whole ledger yet.</summary>
     public static Refusal Behind(string detail) => new(RefusalCode.GridUnavailable, detail) { Reason = ReasonKind.LedgerCatchingUp };
