@@ -119,7 +119,7 @@ public static class GrainServices
         services.AddSingleton<CaseLookup>();
         services.AddSingleton<VerdictIntake>();
         services.AddSingleton<WalletRequests>();
-        services.AddSingleton<CheckOrder>();
+        services.AddSingleton<CheckSequence>();
         services.AddSingleton<AccountStores>();
         services.AddSingleton<KeyViews>();
         services.AddSingleton<AccountServices>();

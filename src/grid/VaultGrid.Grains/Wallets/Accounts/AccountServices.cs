@@ -12,7 +12,7 @@ internal sealed record AccountServices(
     LedgerFactory Ledgers,
     WalletRequests Requests,
     ScreeningDesk Screenings,
-    CheckOrder Checks,
+    CheckSequence Checks,
     TimeProvider Time
 );
 

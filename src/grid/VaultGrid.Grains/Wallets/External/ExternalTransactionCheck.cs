@@ -41,7 +41,7 @@ internal sealed class ExternalTransactionCheck(
             ? CheckByLastReadAsync(candidate.Payment)
             : CheckByNewReadAsync(candidate.Payment);
 
-    public Task<Refusal?> BeforeNonceAsync(Payment payment) => CheckByLastReadAsync(payment);
+    public Task<Refusal?> BeforeDeferredNonceAsync(Payment payment) => CheckByLastReadAsync(payment);
 
     public async Task<Refusal?> BeforeSubmissionAsync(Payment payment, string hash)
     {

@@ -191,7 +191,7 @@ internal sealed class LedgerCoordinator(
         return await AppendBacklogAsync();
     }
 
-    // Catches all holders up, and then makes them the voters. The copying runs outside the lock, so that payments go on meanwhile.
+    // Copies the log to the holders, and makes them the voters once a majority has it. Copying runs outside the lock, so payments go on.
     private async Task<Refusal?> ReplicateToHoldersAsync()
     {
         var nodes = await holders.OrVotersAsync(Account);

@@ -44,14 +44,14 @@ internal sealed class LedgerHealth
         && (
             _changedFiles.Count > 0
             || !HasTargetConfiguration
-            || !HasMajority
+            || !HasQuorum
             || CanImportLateLines
             || _state.HasSettlementsDue(LedgerBacklog.SettlementsPerCall)
             || _answered.Exists(Lags)
             || _state is not { IsBehind: false, IsMoving: false, Strays: [] }
         );
 
-    private bool HasMajority => Quorum.HasMajority(_state.Rosters, _answered, _ => true);
+    private bool HasQuorum => Quorum.HasQuorum(_state.Rosters, _answered, _ => true);
 
     private bool HasTargetConfiguration =>
         _state is { IsSeeded: true, Rosters.IsEmpty: false }
@@ -66,7 +66,7 @@ internal sealed class LedgerHealth
 
         var isReplaying = failure is null && (_state.IsBehind || !_state.IsSeeded);
         var waits = isReplaying ? LedgerRefusals.CatchingUp(Account.Name, _state) : failure;
-        if (waits is null && !HasMajority)
+        if (waits is null && !HasQuorum)
             waits = LedgerRefusals.NoMajority(Account.Name, _state.Rosters, _answered);
         return new LedgerReport(Account.Name)
         {

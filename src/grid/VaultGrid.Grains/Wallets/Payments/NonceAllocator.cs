@@ -1,13 +1,17 @@
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>
-/// Stores every assignment of a nonce, or of Bitcoin coins, to a payment. A payment gets its nonce at one of three moments:
+/// Allocates free nonces, and Bitcoin coins. Unless a signed or recovered transaction brings one, a payment gets its nonce:
 /// <list type="number">
 /// <item>Usually when it is ordered: <see cref="AssignAtOrderAsync"/>, or <see cref="BuildIfCaughtUp"/> for batches and fillers.</item>
 /// <item>
-/// If <see cref="PaymentWriter.DefersNonce"/>, once it is approved and passes all checks: <see cref="AssignAfterApprovalAsync"/>.
+/// If <see cref="PaymentWriter.MayDeferNonce"/> and keepers were found for it, once it is approved and passes all checks:
+/// <see cref="AssignAfterApprovalAsync"/>.
 /// </item>
-/// <item>If its caller signs and a screener must clear it first, after that verdict: <see cref="AssignAfterScreeningAsync"/>.</item>
+/// <item>
+/// If its caller signs and it waits for a screener without a nonce, once it is cleared and its caller or a reviewer calls:
+/// <see cref="AssignAfterScreeningAsync"/>.
+/// </item>
 /// </list>
 /// The nonce is the first free one, unless the order names another. It is chosen under the account's lock, and stored before any signing.
 /// </summary>
@@ -133,7 +137,7 @@ internal sealed class NonceAllocator(IChainAccount onChain, AccountState state, 
         CancellationToken cancellationToken
     )
     {
-        if (await checks.BeforeNonceAsync(payment) is { } refusal)
+        if (await checks.BeforeDeferredNonceAsync(payment) is { } refusal)
             return refusal;
         if (UnsignedFiller() is { } filler)
             await DropFillerAsync(filler, payment.Id, cancellationToken);

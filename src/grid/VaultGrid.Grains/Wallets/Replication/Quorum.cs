@@ -7,18 +7,21 @@ namespace VaultGrid.Grains.Wallets;
 internal static class Quorum
 {
     /// <summary>
-    /// The commit rule: a majority's files end in the entry, and are still in the entry's term. An entry that a later leader has merely
+    /// The commit rule: a quorum's files end in the entry, and are still in the entry's term. An entry that a later leader has merely
     /// copied to a majority can still be overwritten (Raft, figure 8). Committing an entry commits all entries before it.
     /// </summary>
     public static bool IsCommitted(NotePlace entry, ImmutableArray<Roster> configurations, IReadOnlyList<HolderFile> answered) =>
-        HasMajority(configurations, answered, file => file.Tip == entry && file.Term == entry.Term);
+        HasQuorum(configurations, answered, file => file.Tip == entry && file.Term == entry.Term);
 
-    /// <summary>True if a majority of each configuration has answered and agrees. Joint consensus has two configurations.</summary>
-    public static bool HasMajority(
+    /// <summary>
+    /// True if a quorum of each configuration has answered and agrees: a majority, or half if the others answer that they have no
+    /// voter's file. Joint consensus has two configurations.
+    /// </summary>
+    public static bool HasQuorum(
         ImmutableArray<Roster> configurations,
         IReadOnlyList<HolderFile> answered,
         Func<HolderFile, bool> agrees
-    ) => !configurations.IsEmpty && configurations.All(configuration => HasMajority(configuration, answered, agrees));
+    ) => !configurations.IsEmpty && configurations.All(configuration => HasQuorum(configuration, answered, agrees));
 
     /// <summary>
     /// A voter is a labelled file rather than a node, so a node's new disk doesn't inherit its vote. Label 0 is a vacancy.
@@ -31,7 +34,7 @@ internal static class Quorum
     public static IEnumerable<NodeId> NodesOf(ImmutableArray<Roster> configurations) =>
         configurations.SelectMany(configuration => configuration.Seats, (_, voter) => voter.Node).Distinct();
 
-    private static bool HasMajority(Roster configuration, IReadOnlyList<HolderFile> answered, Func<HolderFile, bool> agrees)
+    private static bool HasQuorum(Roster configuration, IReadOnlyList<HolderFile> answered, Func<HolderFile, bool> agrees)
     {
         var voters = configuration.Seats;
         var votes = voters.Count(voter => answered.Any(file => IsFileOf(voter, file) && agrees(file)));

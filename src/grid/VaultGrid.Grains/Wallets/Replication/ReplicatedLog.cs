@@ -167,7 +167,7 @@ internal sealed class ReplicatedLog
             // Each answer may bring a newer entry, and with it other voters.
             newest = Replica.LastEntry;
             configurations = await Tree.ConfigurationsAtAsync(newest);
-            return HasMajority(configurations, files, _ => true);
+            return HasQuorum(configurations, files, _ => true);
         });
         if (_knowsVoters)
         {
@@ -187,7 +187,7 @@ internal sealed class ReplicatedLog
         var current = await Tree.ConfigurationsAtAsync(predecessor);
         var candidacy = BeginElection(NodesOf([.. current, .. next]));
         var round = _replicator.Sync(candidacy.Followers);
-        if (!await round.UntilAsync(files => HasSteppedDown || HasMajority(current, files, file => file.Term == candidacy.Term)))
+        if (!await round.UntilAsync(files => HasSteppedDown || HasQuorum(current, files, file => file.Term == candidacy.Term)))
             return NoMajority(current, round);
         return await BeginTermAsync(candidacy, predecessor, next, isBootstrap: false);
     }

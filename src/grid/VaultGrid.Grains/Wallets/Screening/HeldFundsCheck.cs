@@ -2,7 +2,7 @@ using VaultGrid.Grains.Approvals;
 
 namespace VaultGrid.Grains.Wallets;
 
-/// <summary>Defers a payment's nonce while the payment would spend deposits that are frozen, or not cleared by screening.</summary>
+/// <summary>Withholds a deferred nonce while the payment would spend deposits that are frozen, or not cleared by screening.</summary>
 internal sealed class HeldFundsCheck(WalletRequests requests, DepositGate gate) : IPaymentCheck
 {
     public async Task<Refusal?> BeforeSigningAsync(SigningCandidate candidate, CancellationToken cancellationToken)

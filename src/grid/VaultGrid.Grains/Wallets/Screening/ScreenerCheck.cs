@@ -1,6 +1,6 @@
 namespace VaultGrid.Grains.Wallets;
 
-/// <summary>Defers a payment's nonce until the screener that the policy requires has recently cleared the payment.</summary>
+/// <summary>Withholds a deferred nonce until the screener that the policy requires has recently cleared the payment.</summary>
 internal sealed class ScreenerCheck(WalletRequests requests, PaymentScreening screening) : IPaymentCheck
 {
     public async Task<Refusal?> BeforeSigningAsync(SigningCandidate candidate, CancellationToken cancellationToken)

@@ -11,11 +11,11 @@ internal interface IPaymentCheck
     /// <summary>Runs before new orders are stored, and before they are refused with <paramref name="draftRefusal"/>.</summary>
     Task<Refusal?> BeforeOrderAsync(IEnumerable<OrderedTerms> orders, Refusal? draftRefusal) => Passed;
 
-    /// <summary>Runs before enclaves are asked to sign an approved payment, and so before its deferred nonce is assigned.</summary>
+    /// <summary>Runs before an approved payment is signed under its own request, and so before its deferred nonce is assigned.</summary>
     Task<Refusal?> BeforeSigningAsync(SigningCandidate candidate, CancellationToken cancellationToken) => Passed;
 
     /// <summary>Runs just before a deferred nonce is assigned, once the blockchain nodes have reported the account's nonce.</summary>
-    Task<Refusal?> BeforeNonceAsync(Payment payment) => Passed;
+    Task<Refusal?> BeforeDeferredNonceAsync(Payment payment) => Passed;
 
     /// <summary>Runs before a transaction that the caller has signed is stored.</summary>
     Task<Refusal?> BeforeSubmissionAsync(Payment payment, string hash) => Passed;

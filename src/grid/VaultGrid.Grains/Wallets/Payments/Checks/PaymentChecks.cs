@@ -1,6 +1,6 @@
 namespace VaultGrid.Grains.Wallets;
 
-/// <summary>Runs an account's checks in the order of <see cref="CheckOrder"/>, and returns the first refusal.</summary>
+/// <summary>Runs an account's checks in the order of <see cref="CheckSequence"/>, and returns the first refusal.</summary>
 internal sealed class PaymentChecks(ImmutableArray<IPaymentCheck> checks) : IPaymentCheck
 {
     public Task<Refusal?> BeforeOrderAsync(IEnumerable<OrderedTerms> orders, Refusal? draftRefusal) =>
@@ -9,7 +9,7 @@ internal sealed class PaymentChecks(ImmutableArray<IPaymentCheck> checks) : IPay
     public Task<Refusal?> BeforeSigningAsync(SigningCandidate candidate, CancellationToken cancellationToken) =>
         FirstRefusalAsync(check => check.BeforeSigningAsync(candidate, cancellationToken));
 
-    public Task<Refusal?> BeforeNonceAsync(Payment payment) => FirstRefusalAsync(check => check.BeforeNonceAsync(payment));
+    public Task<Refusal?> BeforeDeferredNonceAsync(Payment payment) => FirstRefusalAsync(check => check.BeforeDeferredNonceAsync(payment));
 
     public Task<Refusal?> BeforeSubmissionAsync(Payment payment, string hash) =>
         FirstRefusalAsync(check => check.BeforeSubmissionAsync(payment, hash));

@@ -44,7 +44,7 @@ internal sealed class ReplacementWriter(ChainLink chain, IChainAccount onChain, 
         var subject = onChain.SubjectOf(draft.Transaction);
         if (!terms.Explain(subject, draft.Transaction, cancels ? null : payment.PayeePath).Is(out var reading, out refusal))
             return refusal;
-        if (terms.Screen(reading, now) is { } unpermitted)
+        if (terms.CheckPolicy(reading, now) is { } unpermitted)
             return unpermitted;
         if (approved is null && permit is null)
             return next;

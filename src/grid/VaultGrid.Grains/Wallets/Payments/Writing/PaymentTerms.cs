@@ -54,7 +54,7 @@ internal sealed record PaymentTerms(WalletAccount Account, WalletKey? Key, Addre
             : reading;
 
     /// <summary>Refuses a transaction that no approvals could get signed, so that it doesn't block a nonce until it expires.</summary>
-    public Refusal? Screen(SigningReading reading, DateTimeOffset now)
+    public Refusal? CheckPolicy(SigningReading reading, DateTimeOffset now)
     {
         var judgement = Rules?.Judge(reading, Account.Address, Key!.Policy.Quorum, reading.ClaimedPayee());
         if (judgement is Judgement.Permitted permitted && permitted.Settlement.HasEnded(now))
@@ -167,7 +167,7 @@ internal sealed record PaymentTerms(WalletAccount Account, WalletKey? Key, Addre
             return PaymentDecisions.NewPolicy;
         if (Key.Policy.CheckMeaning(request, () => reading).Refusal is not null)
             return $"{PaymentDecisions.NewPolicy}, which has removed or renamed its payee or token";
-        return Screen(reading, now) is null ? null : $"{PaymentDecisions.NewPolicy}, whose rules don't permit it";
+        return CheckPolicy(reading, now) is null ? null : $"{PaymentDecisions.NewPolicy}, whose rules don't permit it";
     }
 
     /// <summary>A replacement under the approvals of an earlier transaction; null where they don't cover it, or count no more.</summary>

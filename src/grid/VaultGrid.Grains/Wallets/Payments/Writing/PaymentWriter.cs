@@ -109,7 +109,7 @@ internal sealed class PaymentWriter(
             return held.Explain(refusal);
         if (!(await gapOffers.FillerFeeAsync(order.FillGaps, terms, cancellationToken)).Is(out var fillerFee, out refusal))
             return refusal;
-        var keepers = DefersNonce(order, terms)
+        var keepers = MayDeferNonce(order, terms)
             ? await WalletKeepers.ChooseAsync(grains, terms.Key!, time.GetUtcNow(), cancellationToken)
             : null;
         return new Func<Outcome<Payment>>(() =>
@@ -119,7 +119,7 @@ internal sealed class PaymentWriter(
 
     // A deferred nonce lets quicker payments overtake one that waits for approvals, but ties that payment to fixed signing nodes. So the
     // nonce is deferred only if the policy has callers or screeners, whose payments could be ready first.
-    private bool DefersNonce(OrderPayment order, PaymentTerms terms) =>
+    private bool MayDeferNonce(OrderPayment order, PaymentTerms terms) =>
         order is { GivesWay: true, CallerSigns: false, Amount: not null }
         && onChain is INonceAccount
         && terms.Rules?.Rules.Any(rule => !rule.Callers.IsEmpty || rule.Screener is not null) is true;
@@ -187,7 +187,7 @@ internal sealed class PaymentWriter(
                 : [$"{unlisted} is not in the address book", .. Lookalikes.Of(reading, terms.Rules!.Addresses)];
         if (doubts.Length > 0 && !order.Unlisted)
             return new Refusal(RefusalCode.WalletPayee, string.Join("; ", doubts));
-        if (terms.Screen(reading, now) is { } unpermitted)
+        if (terms.CheckPolicy(reading, now) is { } unpermitted)
             return unpermitted;
         if (order.FeeCeiling is null)
             ceiling = terms.Widen(ceiling, draft.RoomyCeiling, reading);

@@ -3,8 +3,11 @@ using VaultGrid.Grains.Freezes;
 
 namespace VaultGrid.Grains.Wallets;
 
-/// <summary>The checks that a payment must pass, in order. A waiting payment shows the reason of the first check that refuses.</summary>
-internal sealed class CheckOrder(IGrainFactory grains, WalletRequests requests, FreezeView freezes, DepositGate gate, TimeProvider time)
+/// <summary>
+/// The checks of a payment, in order. A waiting payment shows the reason of the first check that refuses. Held funds, keepers, the delay
+/// and the screener are checked here only while the nonce is deferred; afterwards, the attempt to sign meets them.
+/// </summary>
+internal sealed class CheckSequence(IGrainFactory grains, WalletRequests requests, FreezeView freezes, DepositGate gate, TimeProvider time)
 {
     public PaymentChecks For(
         AccountState state,
