@@ -47,7 +47,7 @@ public sealed class ReplayRulesTests
 
         var replica = After(signed);
         Assert.True(replica.State.LacksSignatureOf(signed));
-        replica.MarkSignaturesLogged([signed]);
+        replica.MarkSignaturesAppended([signed]);
         Assert.False(replica.State.LacksSignatureOf(signed));
         Assert.False(After(brought).State.LacksSignatureOf(brought));
 
@@ -123,10 +123,10 @@ public sealed class ReplayRulesTests
         var sent = Signed("0xa", nonce: 1).AsSent("0xa");
         var final = sent with { State = PaymentState.Final, Receipt = SamplePayments.Receipt };
 
-        Assert.Equal(PaymentState.Final, ReplayRules.AfterSettlement(sent, final)?.State);
-        Assert.Null(ReplayRules.AfterSettlement(final, final));
-        Assert.Null(ReplayRules.AfterSettlement(Signed("0xb", nonce: 1), final));
-        Assert.Null(ReplayRules.AfterSettlement(sent with { State = PaymentState.Dropped }, final));
+        Assert.Equal(PaymentState.Final, ReplayRules.AfterFinalState(sent, final)?.State);
+        Assert.Null(ReplayRules.AfterFinalState(final, final));
+        Assert.Null(ReplayRules.AfterFinalState(Signed("0xb", nonce: 1), final));
+        Assert.Null(ReplayRules.AfterFinalState(sent with { State = PaymentState.Dropped }, final));
     }
 
     private static Payment Dropped(PaymentFate fate) => Signed(null, nonce: 1).RecoveredAsDropped(fate, "it has expired");

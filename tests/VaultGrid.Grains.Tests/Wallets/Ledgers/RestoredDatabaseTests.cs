@@ -325,7 +325,7 @@ public sealed class RestoredDatabaseTests(WalletSite site) : IClassFixture<Walle
     {
         var account = await site.OpenAsync();
         var backup = await site.Site.BackUpDatabaseAsync();
-        var ids = Enumerable.Range(0, LedgerBacklog.SettlementsPerEntry).Select(number => $"WD-{number}").ToList();
+        var ids = Enumerable.Range(0, LedgerBacklog.FinalStatesPerEntry).Select(number => $"WD-{number}").ToList();
         await site.SendAsync(account, TestBatches.Order("many", [.. ids.Select(id => account.Payout(id, "0.1"))]));
         await account.ApproveAsync(await account.GetAsync(ids[0]));
         foreach (var id in ids)

@@ -44,7 +44,7 @@ internal sealed class BatchIntake(
         refusal = await batches.AddAsync(order.Id, () => nonces.BuildIfCaughtUp(build).Then(WithinLimit));
         if (refusal is not null || written is null)
             return refusal;
-        return await nonces.YieldToSiblingsAsync(written.Payouts, written.Batch.Caller, cancellationToken);
+        return await nonces.DropIfOtherAccountHasNonceAsync(written.Payouts, written.Batch.Caller, cancellationToken);
 
         Outcome<WrittenBatch> WithinLimit(WrittenBatch built)
         {

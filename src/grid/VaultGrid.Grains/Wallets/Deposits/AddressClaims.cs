@@ -24,6 +24,6 @@ internal sealed class AddressClaims(string chain, IDepositStore store, IWalletSt
         }
 
         return watchers.Any(own => own.Account == name && own.NeedsProof is true)
-            && !SiblingAccounts.HasShownKey(account, await accounts.ListUnderWayAsync(name, cancellationToken));
+            && !SameAddressAccounts.HasProvenKeyOwnership(account, await accounts.ListUnderWayAsync(name, cancellationToken));
     }
 }

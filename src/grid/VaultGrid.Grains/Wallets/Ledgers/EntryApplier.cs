@@ -30,7 +30,7 @@ internal sealed class EntryApplier(
 
         if (isSavedWithRow[false].Any())
         {
-            if (await ApplyToOtherRowsAsync([.. isSavedWithRow[false]], replica, acceptsLoss) is { } depositFailure)
+            if (await ApplyToDepositRowsAsync([.. isSavedWithRow[false]], replica, acceptsLoss) is { } depositFailure)
                 return depositFailure;
         }
 
@@ -75,7 +75,7 @@ internal sealed class EntryApplier(
 
     // Deposit rows are written in transactions of their own, which a rollback could undo without touching the account's row. So the pass
     // repeats until it finds nothing missing after a save of the account's row.
-    private async Task<Refusal?> ApplyToOtherRowsAsync(List<WalletNote> entries, LedgerReplica replica, bool acceptsLoss)
+    private async Task<Refusal?> ApplyToDepositRowsAsync(List<WalletNote> entries, LedgerReplica replica, bool acceptsLoss)
     {
         while (true)
         {

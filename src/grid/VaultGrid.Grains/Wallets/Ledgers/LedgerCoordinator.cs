@@ -156,9 +156,9 @@ internal sealed class LedgerCoordinator(
     {
         if (await ReplayAsync(log, asLeader: true) is { } replayFailure)
             return replayFailure;
-        DueSettlements? settlements = null;
-        if (log.Exists && State.HasSettlementsDue(LedgerBacklog.SettlementsPerEntry))
-            settlements = await row.ReadDueSettlementsAsync();
+        UnloggedFinalStates? settlements = null;
+        if (log.Exists && State.HasUnloggedFinalStates(LedgerBacklog.FinalStatesPerEntry))
+            settlements = await row.ReadUnloggedFinalStatesAsync();
         if (!await validator.MatchDatabaseAsync(entries, log.Replica))
             return LedgerRefusals.Stale;
         if (!log.Exists)
@@ -167,7 +167,7 @@ internal sealed class LedgerCoordinator(
         if (await LedgerReplay.AppendAppliedAsync(log, [.. settlements?.Entries ?? [], .. entries]) is { } appendFailure)
             return appendFailure;
         if (settlements is not null)
-            log.Replica.MarkSettlementsLogged(settlements);
+            log.Replica.MarkFinalStatesAppended(settlements);
         return null;
     }
 
@@ -231,7 +231,7 @@ internal sealed class LedgerCoordinator(
 
     private async Task<Refusal?> AppendBacklogAsync()
     {
-        while (_log!.Exists && State.HasSettlementsDue(LedgerBacklog.SettlementsPerCall))
+        while (_log!.Exists && State.HasUnloggedFinalStates(LedgerBacklog.FinalStatesPerCall))
         {
             if (await RunLockedAsync(log => ValidateAndAppendAsync(log, [])) is { } refusal)
                 return refusal;
@@ -239,14 +239,14 @@ internal sealed class LedgerCoordinator(
 
         if (!State.AwaitsLines || !await journal.IsFullyIndexedAsync())
             return null;
-        return await RunLockedAsync(ImportLateLinesAsync);
+        return await RunLockedAsync(ImportRestOfLegacyJournalAsync);
     }
 
-    private async Task<Refusal?> ImportLateLinesAsync(ReplicatedLog log)
+    private async Task<Refusal?> ImportRestOfLegacyJournalAsync(ReplicatedLog log)
     {
         if (await ReplayAsync(log, asLeader: true) is { } refusal)
             return refusal;
-        return await replay.ImportLateLinesAsync(log);
+        return await replay.ImportRestOfLegacyJournalAsync(log);
     }
 
     private async Task<Refusal?> RecoverAndMaintainAsync()

@@ -46,7 +46,7 @@ internal sealed class LedgerHealth
             || !HasTargetConfiguration
             || !HasQuorum
             || CanImportLateLines
-            || _state.HasSettlementsDue(LedgerBacklog.SettlementsPerCall)
+            || _state.HasUnloggedFinalStates(LedgerBacklog.FinalStatesPerCall)
             || _answered.Exists(Lags)
             || _state is not { IsBehind: false, IsMoving: false, Strays: [] }
         );

@@ -19,7 +19,7 @@ internal sealed class LedgerReplay(
         if (!appended.Is(out var committed, out var refusal))
             return refusal;
         var ownPayouts = entries.OfType<PayoutNote>().Where(entry => AccountOrigin.OwnerOf(entry.Account) == entry.Account);
-        log.Replica.MarkSignaturesLogged(ownPayouts.SelectMany(entry => entry.Payments));
+        log.Replica.MarkSignaturesAppended(ownPayouts.SelectMany(entry => entry.Payments));
         log.Replica.MarkApplied(committed);
         return null;
     }
@@ -55,9 +55,9 @@ internal sealed class LedgerReplay(
     }
 
     /// <summary>As the leader, applies and appends the journal lines of nodes that were unreachable when the ledger was seeded.</summary>
-    public async Task<Refusal?> ImportLateLinesAsync(ReplicatedLog log)
+    public async Task<Refusal?> ImportRestOfLegacyJournalAsync(ReplicatedLog log)
     {
-        if (await journal.ReadAsync(log.Replica, page => ImportLinesAsync(log, page)) is { } importFailure)
+        if (await journal.ReadAsync(log.Replica, page => ImportJournalPageAsync(log, page)) is { } importFailure)
             return importFailure;
         if (await AppendAppliedAsync(log, [new SeededNote { Account = row.Account.Name }]) is { } appendFailure)
             return appendFailure;
@@ -65,7 +65,7 @@ internal sealed class LedgerReplay(
         return await applier.FinishAsync(log.Replica);
     }
 
-    private async Task<Refusal?> ImportLinesAsync(ReplicatedLog log, List<WalletNote> page)
+    private async Task<Refusal?> ImportJournalPageAsync(ReplicatedLog log, List<WalletNote> page)
     {
         var lines = await validator.WithoutConflictsAsync(page);
         if (await applier.ApplyAsync(lines, log.Replica, acceptsLoss: false) is { } refusal)

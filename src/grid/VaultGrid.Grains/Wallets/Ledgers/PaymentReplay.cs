@@ -47,12 +47,12 @@ internal sealed class PaymentReplay(IWalletStore store, AccountState state, ICha
         }
     }
 
-    public async Task ApplySettlementsAsync(IEnumerable<Payment> settlements)
+    public async Task ApplyFinalStatesAsync(IEnumerable<Payment> settlements)
     {
         foreach (var logged in settlements)
         {
             var stored = _changed.GetValueOrDefault(logged.Id) ?? await state.FindAsync(logged.Id);
-            if (ReplayRules.AfterSettlement(stored, logged) is not { } next)
+            if (ReplayRules.AfterFinalState(stored, logged) is not { } next)
                 continue;
             Put(stored, next);
             ReplayedIds.Add(next.Id);

@@ -52,9 +52,9 @@ internal static class ReplayRules
     }
 
     /// <summary>The payment after applying a settlement entry, keeping its stored signed bytes; null if nothing changes.</summary>
-    public static Payment? AfterSettlement(Payment? stored, Payment logged)
+    public static Payment? AfterFinalState(Payment? stored, Payment logged)
     {
-        if (stored is null || stored.State == PaymentState.Dropped || stored.SettlementRevision() >= logged.SettlementRevision())
+        if (stored is null || stored.State == PaymentState.Dropped || stored.FinalStateRevision() >= logged.FinalStateRevision())
             return null;
         var signed = logged.Versions.Where(version => version.Hash is not null).ToList();
         if (!signed.Exists(version => stored.HasTransaction(version.Hash!)))

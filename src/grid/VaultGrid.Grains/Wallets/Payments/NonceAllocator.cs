@@ -17,7 +17,7 @@ namespace VaultGrid.Grains.Wallets;
 /// </summary>
 internal sealed class NonceAllocator(IChainAccount onChain, AccountState state, PaymentChecks checks, PaymentDropper dropper)
 {
-    private const string TakenBySibling = "another account of this address has just taken the same nonce";
+    private const string TakenByOtherAccount = "another account of this address has just taken the same nonce";
 
     /// <summary>Serialises the drafting of batches and Bitcoin payments, since each depends on what earlier drafts reserved.</summary>
     public GrainLock DraftLock { get; } = new();
@@ -52,7 +52,7 @@ internal sealed class NonceAllocator(IChainAccount onChain, AccountState state, 
         var added = await state.AddAsync(order.Id, () => BuildIfCaughtUp(BuildWithinLimit));
         if (!added.Is(out var stored, out _) || !ReferenceEquals(stored, built))
             return added;
-        return await YieldToSiblingsAsync(stored, cancellationToken);
+        return await DropIfOtherAccountHasNonceAsync(stored, cancellationToken);
 
         bool TakesNonceOf(Payment other) =>
             order.Nonce is { } wanted ? other.Nonce == (ulong)wanted : build().Is(out var trial, out _) && !trial.GivesWay;
@@ -77,7 +77,7 @@ internal sealed class NonceAllocator(IChainAccount onChain, AccountState state, 
         if (!await state.Siblings.HaveNonceOfAsync(assigned))
             return assigned;
         await state.ChangeAsync(payment.Id, current => current.Displaced(assigned.Versions[0], candidate.Version));
-        return Contention(TakenBySibling);
+        return Contention(TakenByOtherAccount);
 
         Payment Assign(Payment current) => current.GivesWay ? WithNonce(current, draftWithNonce()) : current;
     }
@@ -94,7 +94,7 @@ internal sealed class NonceAllocator(IChainAccount onChain, AccountState state, 
             return refusal;
         if (assigned.IsInquiry())
             return LedgerRefusals.Stale;
-        return await YieldToSiblingsAsync(assigned, cancellationToken);
+        return await DropIfOtherAccountHasNonceAsync(assigned, cancellationToken);
     }
 
     /// <summary>Queries the chain for a deferred payment. The returned function gives its transaction the first nonce then free.</summary>
@@ -105,7 +105,11 @@ internal sealed class NonceAllocator(IChainAccount onChain, AccountState state, 
     }
 
     /// <summary>Drops a new batch's payouts if another account of the same address has taken one of their nonces meanwhile.</summary>
-    public async Task<Refusal?> YieldToSiblingsAsync(IReadOnlyList<Payment> payouts, string caller, CancellationToken cancellationToken)
+    public async Task<Refusal?> DropIfOtherAccountHasNonceAsync(
+        IReadOnlyList<Payment> payouts,
+        string caller,
+        CancellationToken cancellationToken
+    )
     {
         if (!state.Siblings.Exist || payouts[0].Nonce is null)
             return null;
@@ -144,11 +148,11 @@ internal sealed class NonceAllocator(IChainAccount onChain, AccountState state, 
         return await state.ChangeAsync(payment.Id, current => IsCaughtUp ? assign(current) : current);
     }
 
-    private async Task<Outcome<Payment>> YieldToSiblingsAsync(Payment payment, CancellationToken cancellationToken)
+    private async Task<Outcome<Payment>> DropIfOtherAccountHasNonceAsync(Payment payment, CancellationToken cancellationToken)
     {
         if (!await state.Siblings.HaveNonceOfAsync(payment))
             return payment;
-        const string Why = $"{TakenBySibling}; the order may be repeated";
+        const string Why = $"{TakenByOtherAccount}; the order may be repeated";
         payment = await dropper.DropPendingAsync(payment, Why, freesId: true, cancellationToken);
         return payment.FreesId ? Contention(Why) : payment;
     }

@@ -26,6 +26,6 @@ internal static class PaymentFates
     public static bool IsDroppedOrder(this Payment payment) => payment is { State: PaymentState.Dropped, Order: not null };
 
     /// <summary>Rises each time the payment becomes final or loses its final block, so the later of two copies is known.</summary>
-    public static int SettlementRevision(this Payment payment) =>
+    public static int FinalStateRevision(this Payment payment) =>
         (2 * payment.LostEnds.Length) + (payment.HasEnded() && payment.Receipt is not null ? 1 : 0);
 }

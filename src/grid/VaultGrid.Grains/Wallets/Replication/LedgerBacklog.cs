@@ -7,19 +7,19 @@ namespace VaultGrid.Grains.Wallets;
 internal static class LedgerBacklog
 {
     /// <summary>How many settlements fill one entry, which is then sent along with the next append.</summary>
-    public const int SettlementsPerEntry = 16;
+    public const int FinalStatesPerEntry = 16;
 
     /// <summary>How many waiting settlements justify an append of their own.</summary>
-    public const int SettlementsPerCall = 256;
+    public const int FinalStatesPerCall = 256;
 
     /// <summary>True if enough settlements wait, or if a reorg has made a logged settlement wrong.</summary>
-    public static bool HasSettlementsDue(this LedgerState state, int minimum) =>
+    public static bool HasUnloggedFinalStates(this LedgerState state, int minimum) =>
         state.Corrections > 0 || state.UnnotedEnds.Sum(run => (long)(run.Last - run.First + 1)) >= minimum;
 
     public static bool LacksSignatureOf(this LedgerState state, Payment payment) =>
         state.UnnotedSignatures.Any(run => run.Has((ulong)payment.Number));
 
-    public static bool HasNewSettlement(Payment? before, Payment after) => after.SettlementRevision() > (before?.SettlementRevision() ?? 0);
+    public static bool HasNewFinalState(Payment? before, Payment after) => after.FinalStateRevision() > (before?.FinalStateRevision() ?? 0);
 
     /// <summary>True if the grid has just signed the payment's first transaction. A caller who signs may already have broadcast.</summary>
     public static bool IsNewlySigned(Payment? before, Payment after) =>
@@ -27,9 +27,9 @@ internal static class LedgerBacklog
         && after is { State: PaymentState.AwaitsNode, Versions: [{ RequestId: not null }] };
 
     /// <summary>The numbers of the payments whose settlements go into the next append.</summary>
-    public static IEnumerable<NonceRun> NextSettlements(this LedgerState state)
+    public static IEnumerable<NonceRun> NextFinalStates(this LedgerState state)
     {
-        ulong room = SettlementsPerCall;
+        ulong room = FinalStatesPerCall;
         foreach (var run in state.UnnotedEnds.TakeWhile(_ => room > 0))
         {
             var count = Math.Min(room, run.Last - run.First + 1);
@@ -43,4 +43,4 @@ internal static class LedgerBacklog
 }
 
 /// <summary>Settlement entries that are ready to append, and the part of the backlog that they cover.</summary>
-internal sealed record DueSettlements(ImmutableArray<WalletNote> Entries, ImmutableArray<NonceRun> Numbers, int Corrections);
+internal sealed record UnloggedFinalStates(ImmutableArray<WalletNote> Entries, ImmutableArray<NonceRun> Numbers, int Corrections);

@@ -190,7 +190,7 @@ internal sealed class LedgerReplica(LedgerState stored)
     public void TrackPayments(IReadOnlyList<Payment> changed, IEnumerable<string> replayed, IReadOnlyDictionary<string, Payment> before)
     {
         var unlogged = changed.Where(payment => !replayed.Contains(payment.Id)).ToList();
-        var settled = unlogged.FindAll(payment => LedgerBacklog.HasNewSettlement(before.GetValueOrDefault(payment.Id), payment));
+        var settled = unlogged.FindAll(payment => LedgerBacklog.HasNewFinalState(before.GetValueOrDefault(payment.Id), payment));
         var signed = unlogged.Where(payment =>
             State.IsSeeded && LedgerBacklog.IsNewlySigned(before.GetValueOrDefault(payment.Id), payment)
         );
@@ -203,11 +203,11 @@ internal sealed class LedgerReplica(LedgerState stored)
         };
     }
 
-    public void MarkSignaturesLogged(IEnumerable<Payment> payments) =>
+    public void MarkSignaturesAppended(IEnumerable<Payment> payments) =>
         State = State with { UnnotedSignatures = State.UnnotedSignatures.Without(NumbersOf(payments)) };
 
     /// <summary>Removes settlements from the backlog, unless a reorg may have changed them since they were read.</summary>
-    public void MarkSettlementsLogged(DueSettlements logged)
+    public void MarkFinalStatesAppended(UnloggedFinalStates logged)
     {
         if (State.Corrections != logged.Corrections)
             return;

@@ -146,7 +146,9 @@ internal sealed class ReplicatedLog
         var isAnyVoterLeft = await round.UntilAsync(files => files.Exists(file => voters.Exists(voter => IsFileOf(voter, file))));
         var holders = await _host.HoldersAsync();
         var canVerify = isAnyVoterLeft && !Replica.State.SealKeys.IsEmpty;
-        await _replicator.SyncTrustingAsync(canVerify ? [.. UnverifiedNodes.Intersect(holders).Except(votingNodes)] : UnverifiedNodes);
+        await _replicator.SyncWithoutVerifyingAsync(
+            canVerify ? [.. UnverifiedNodes.Intersect(holders).Except(votingNodes)] : UnverifiedNodes
+        );
     }
 
     // Reads a majority's files to their ends, and returns the newest entry found, committed or not.

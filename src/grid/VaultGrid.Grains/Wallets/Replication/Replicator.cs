@@ -40,7 +40,7 @@ internal sealed class Replicator(ILogHost host, LedgerReplica replica, EntryTree
     public FanOut Sync(IEnumerable<NodeId> nodes) => new([.. nodes.Select(node => (node, JoinNextSyncAsync(node)))]);
 
     /// <summary>Syncs with the nodes once, and accepts their records without valid seals.</summary>
-    public async Task SyncTrustingAsync(ImmutableArray<NodeId> nodes)
+    public async Task SyncWithoutVerifyingAsync(ImmutableArray<NodeId> nodes)
     {
         _trustedByOperator = nodes;
         try

@@ -42,7 +42,7 @@ internal sealed partial class AccountState(IWalletStore store, WalletAccount acc
 
     public bool HasUnderWay => _underWay.ById.Count > 0;
 
-    public SiblingAccounts Siblings => field ??= new SiblingAccounts(store, this);
+    public SameAddressAccounts Siblings => field ??= new SameAddressAccounts(store, this);
 
     private GroupCommit Groups => field ??= new(_lock, CommitGroupAsync, id => FindUnderWay(id)?.Batch?.Carrier is not null);
 
@@ -121,18 +121,18 @@ internal sealed partial class AccountState(IWalletStore store, WalletAccount acc
     }
 
     /// <summary>Reads the settlements that the ledger lacks. Takes the lock, since the replica lists each before it is stored.</summary>
-    public Task<DueSettlements> ReadDueSettlementsAsync() =>
+    public Task<UnloggedFinalStates> ReadUnloggedFinalStatesAsync() =>
         _lock.TakeAsync(async () =>
         {
-            var numbers = Replica.State.NextSettlements().ToImmutableArray();
+            var numbers = Replica.State.NextFinalStates().ToImmutableArray();
             var payments = new List<Payment>();
             foreach (var run in numbers)
                 payments.AddRange((await ListAsync((long)run.Last + 1, (int)(run.Last - run.First + 1))).Reverse());
             var entries = payments
                 .Select(payment => payment.WithoutBytes())
-                .Chunk(LedgerBacklog.SettlementsPerEntry)
+                .Chunk(LedgerBacklog.FinalStatesPerEntry)
                 .Select(some => new EndsNote { Account = Account.Name, Payments = [.. some] });
-            return new DueSettlements([.. entries], numbers, Replica.State.Corrections);
+            return new UnloggedFinalStates([.. entries], numbers, Replica.State.Corrections);
         });
 
     /// <summary>Builds a payment under the lock and stores it. If the id is taken, returns the existing payment instead.</summary>

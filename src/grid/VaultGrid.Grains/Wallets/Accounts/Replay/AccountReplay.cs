@@ -26,7 +26,7 @@ internal sealed class AccountReplay(
             await commits.RestoreBatchAsync(batch);
         foreach (var page in settlements.Chunk(EntryTree.PageLength))
         {
-            var settled = await commits.RestoreSettlementsAsync(page);
+            var settled = await commits.RestoreFinalStatesAsync(page);
             replay.Overruled.AddRange(settled.Overruled);
         }
 

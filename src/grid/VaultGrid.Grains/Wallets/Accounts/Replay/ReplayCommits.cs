@@ -10,18 +10,18 @@ internal sealed class ReplayCommits(IWalletStore store, IChainAccount onChain, A
         {
             await access.LoadAsync();
             state.UnloggedHashes.ExceptWith(logged.SelectMany(payment => payment.Versions, (_, version) => version.Hash).OfType<string>());
-            state.Replica.MarkSignaturesLogged(logged.Select(payment => state.FindUnderWay(payment.Id)).OfType<Payment>());
+            state.Replica.MarkSignaturesAppended(logged.Select(payment => state.FindUnderWay(payment.Id)).OfType<Payment>());
             var replay = new PaymentReplay(store, state, onChain);
             await replay.ApplyAsync(logged);
             return await CommitAsync(access, replay);
         });
 
-    public Task<PaymentReplay> RestoreSettlementsAsync(IReadOnlyList<Payment> settlements) =>
+    public Task<PaymentReplay> RestoreFinalStatesAsync(IReadOnlyList<Payment> settlements) =>
         state.ReplayAsync(async access =>
         {
             await access.LoadAsync();
             var replay = new PaymentReplay(store, state, onChain);
-            await replay.ApplySettlementsAsync(settlements);
+            await replay.ApplyFinalStatesAsync(settlements);
             return await CommitAsync(access, replay);
         });
 

@@ -34,7 +34,7 @@ internal sealed class PolicyDelayCheck(WalletRequests requests, IChainAccount on
     {
         var approved = candidate.Version;
         var probe = PaymentTerms.Under(approved, approved with { Transaction = ((INonceAccount)onChain).OutOfReach(approved) });
-        var answer = await requests.ExecuteUnderAsync(candidate.Payment, probe, candidate.Approvals, cancellationToken);
+        var answer = await requests.ExecuteWithApprovalsAsync(candidate.Payment, probe, candidate.Approvals, cancellationToken);
         await requests.WithdrawAsync(candidate.Payment, probe, "it only began a delay", cancellationToken);
 
         var refusal = answer.Refusal?.ToRefusal();

@@ -50,7 +50,7 @@ internal sealed class PaymentSigning(
 
         Task<Payment> OnceApprovedAsync(RequestRecord record) => SignOnceApprovedAsync(payment, version, record, cancellationToken);
 
-        Task<Payment> CoveredAsync(RequestRecord _) => SignCoveredAsync(payment, version, cancellationToken);
+        Task<Payment> CoveredAsync(RequestRecord _) => SignUnderEarlierApprovalsAsync(payment, version, cancellationToken);
 
         async Task<Payment> WithOpenRequestAsync(Func<RequestRecord, Task<Payment>> sign)
         {
@@ -73,7 +73,7 @@ internal sealed class PaymentSigning(
     public async Task<bool> SignPayoutAsync(Payment payout, ImmutableArray<GivenApproval> approvals, CancellationToken cancellationToken)
     {
         using var held = await locks.TakeAsync(payout.Versions[0].RequestId!.Value, cancellationToken);
-        return await SignUnderAsync(payout, approvals, cancellationToken);
+        return await SignWithApprovalsAsync(payout, approvals, cancellationToken);
     }
 
     /// <summary>Drops a payout of a rejected batch, unless the payout was signed before the rejection.</summary>
@@ -127,10 +127,10 @@ internal sealed class PaymentSigning(
     }
 
     // Signs a fee replacement or a gap filler, which the approvals of another request cover.
-    private async Task<Payment> SignCoveredAsync(Payment payment, PaymentVersion version, CancellationToken cancellationToken)
+    private async Task<Payment> SignUnderEarlierApprovalsAsync(Payment payment, PaymentVersion version, CancellationToken cancellationToken)
     {
-        var covering = await requests.FindWithoutLapsedAsync(version.ApprovedIn!.Value, cancellationToken);
-        var answer = await requests.ExecuteUnderAsync(payment, version, covering.Approvals, cancellationToken);
+        var covering = await requests.FindWithValidApprovalsAsync(version.ApprovedIn!.Value, cancellationToken);
+        var answer = await requests.ExecuteWithApprovalsAsync(payment, version, covering.Approvals, cancellationToken);
         if (answer.ToOutcome().Is(out var done, out var refusal))
             return await results.RecordClosedAsync(payment, version, done);
         if (SigningSchedule.IsTemporary(refusal))
@@ -145,16 +145,20 @@ internal sealed class PaymentSigning(
         if (original.Report?.IsRejected() is true)
             await dropper.DropRejectedAsync(payment, original.Report, cancellationToken);
         else
-            await SignUnderAsync(payment, original.Approvals, cancellationToken);
+            await SignWithApprovalsAsync(payment, original.Approvals, cancellationToken);
         payment = await state.GetAsync(payment.Id);
         await results.CloseOriginalRequestAsync(payment, cancellationToken);
         return payment;
     }
 
-    private async Task<bool> SignUnderAsync(Payment payment, ImmutableArray<GivenApproval> approvals, CancellationToken cancellationToken)
+    private async Task<bool> SignWithApprovalsAsync(
+        Payment payment,
+        ImmutableArray<GivenApproval> approvals,
+        CancellationToken cancellationToken
+    )
     {
         var version = payment.Versions[0];
-        var answer = await requests.ExecuteUnderAsync(payment, version, approvals, cancellationToken);
+        var answer = await requests.ExecuteWithApprovalsAsync(payment, version, approvals, cancellationToken);
         var report = answer.Value ?? (await requests.FindStoredAsync(version.RequestId!.Value, cancellationToken)).Report;
         if (report is { State: not RequestState.Open })
         {

@@ -64,7 +64,7 @@ internal sealed class SigningResults(WalletRequests requests, IChainAccount onCh
         refused?.ToRefusal().Code == RefusalCode.RequestConflict && version.ReadRequest().Keepers is not null;
 
     // A signer returns either the whole signed transaction, or separate signatures that must be assembled.
-    private static ReadOnlyMemory<byte> SignedBytesOf(PaymentVersion version, RequestReport report)
+    private static ReadOnlyMemory<byte> SignedTransactionOf(PaymentVersion version, RequestReport report)
     {
         if (report.Signature is { Transaction.IsEmpty: false } whole)
             return whole.Transaction;
@@ -83,7 +83,7 @@ internal sealed class SigningResults(WalletRequests requests, IChainAccount onCh
 
     private Task<Payment> RecordDoneAsync(Payment payment, PaymentVersion version, RequestReport report)
     {
-        if (onChain.Verify(version, SignedBytesOf(version, report).Span) is { } signed)
+        if (onChain.Verify(version, SignedTransactionOf(version, report).Span) is { } signed)
             return RecordSignatureAsync(payment, signed);
         return state.ChangeAsync(payment.Id, current =>
             current.Without(version, $"request {report.RequestId} did not sign this transaction")

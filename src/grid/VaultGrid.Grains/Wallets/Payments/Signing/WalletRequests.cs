@@ -23,7 +23,7 @@ internal sealed class WalletRequests(
         grains.Request(request).ExecuteAsync(cancellationToken);
 
     /// <summary>Has a transaction signed under the approvals of another request, which covers the transaction.</summary>
-    public Task<Answer<RequestReport>> ExecuteUnderAsync(
+    public Task<Answer<RequestReport>> ExecuteWithApprovalsAsync(
         Payment payment,
         PaymentVersion version,
         ImmutableArray<GivenApproval> approvals,
@@ -50,7 +50,7 @@ internal sealed class WalletRequests(
         records.FindAsync(request, cancellationToken);
 
     /// <summary>Reads a request with the approvals that still count, even if the request is closed.</summary>
-    public async ValueTask<RequestRecord> FindWithoutLapsedAsync(RequestId request, CancellationToken cancellationToken) =>
+    public async ValueTask<RequestRecord> FindWithValidApprovalsAsync(RequestId request, CancellationToken cancellationToken) =>
         await lapsed.RemoveFromAsync(await records.FindAsync(request, cancellationToken), cancellationToken);
 
     public ImmutableArray<PolicyAdmin> ApproversOf(ImmutableArray<GivenApproval> approvals) => screen.Recall(approvals).Admins;

@@ -4,7 +4,7 @@ namespace VaultGrid.Grains.Wallets;
 /// The other accounts of the same address. Duplicates can't be forbidden: anybody could claim an address, and so lock out its owner. Such
 /// accounts share nonces, coins and transactions, as far as each has proved that it has the key.
 /// </summary>
-internal sealed class SiblingAccounts(IWalletStore store, AccountState state)
+internal sealed class SameAddressAccounts(IWalletStore store, AccountState state)
 {
     private List<Sibling> _siblings = [];
     private readonly SharedCall<bool> _reading = new();
@@ -18,7 +18,7 @@ internal sealed class SiblingAccounts(IWalletStore store, AccountState state)
     /// <summary>
     /// True if an account has proved that it controls its address: its key is in the grid, or it has submitted a signature.
     /// </summary>
-    public static bool HasShownKey(WalletAccount account, IEnumerable<Payment> underWay) =>
+    public static bool HasProvenKeyOwnership(WalletAccount account, IEnumerable<Payment> underWay) =>
         account is { Key: not null } or { FinalBlock: not null } or { FinalNonces: > 0 }
         || underWay.Any(payment => payment.LastSigned() is not null);
 
@@ -34,7 +34,7 @@ internal sealed class SiblingAccounts(IWalletStore store, AccountState state)
         if (!Exist)
             return [];
         var callers = state.UnderWay.Select(payment => payment.Caller).Append(caller).ToHashSet();
-        var hasKey = HasShownKey(state.Account, state.UnderWay);
+        var hasKey = HasProvenKeyOwnership(state.Account, state.UnderWay);
         return _siblings.SelectMany(sibling =>
             sibling.UnderWay.Where(payment =>
                 callers.Contains(payment.Caller) || (hasKey && (sibling.Account.Key is not null || payment.LastSigned() is not null))
