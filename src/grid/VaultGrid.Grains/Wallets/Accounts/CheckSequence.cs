@@ -4,8 +4,9 @@ using VaultGrid.Grains.Freezes;
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>
-/// The checks of a payment, in order. A waiting payment shows the reason of the first check that refuses. Held funds, keepers, the delay
-/// and the screener are checked here only while the nonce is deferred; afterwards, the attempt to sign meets them.
+/// The checks of a payment, in order. A waiting payment shows the reason of the first check that refuses. Held funds, required signing
+/// nodes, the policy's delay and the screener are checked here only while the nonce is deferred; afterwards, the attempt to sign meets
+/// them.
 /// </summary>
 internal sealed class CheckSequence(IGrainFactory grains, WalletRequests requests, FreezeView freezes, DepositGate gate, TimeProvider time)
 {

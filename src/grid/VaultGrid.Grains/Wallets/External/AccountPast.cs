@@ -16,7 +16,10 @@ internal sealed class AccountPast(IGrainFactory grains, AccountState state, ILed
     public Task TakeOverAsync(bool hasExternal) =>
         state.ChangeAccountAsync(account => ChainRules.Change(account, _ => account.ChainRule ?? new() { UsedElsewhere = hasExternal }));
 
-    /// <summary>Doubts the account if its key is older than most of its nodes, as after a restore: others may have paid with it.</summary>
+    /// <summary>
+    /// Marks the account's history as possibly incomplete if its key is older than most of the key's nodes, as after a restore: others may
+    /// have paid with it.
+    /// </summary>
     public async Task<Refusal?> CheckKeyAgeAsync()
     {
         if (state.Account is { Key: null } or { ChainRule.IsDoubted: true })
@@ -29,7 +32,7 @@ internal sealed class AccountPast(IGrainFactory grains, AccountState state, ILed
         );
         var beginnings = await Task.WhenAll(holders.Select(BeginningOfAsync));
 
-        // A key's birth is dated in whole seconds.
+        // A key's creation time is in whole seconds.
         var older = beginnings.Count(began => began?.ToUnixTimeSeconds() <= key.Created.ToUnixTimeSeconds());
         if (!Quorum.IsMajority(older, beginnings.Length))
             await ChangeRuleAsync(rule => rule with { IsDoubted = true });

@@ -45,7 +45,8 @@ internal sealed class ExternalTransactions(
             return;
         await ChangeAsync(search => search with { Writes = Math.Max(search.Writes, 1) });
 
-        // The rows are read back after a commit of the account. A failover that loses them then loses that commit too, and is noticed.
+        // The transactions are read back after a commit of the account. A failover that loses them then loses that commit too, and is
+        // noticed.
         var last = found[^1];
         do
         {

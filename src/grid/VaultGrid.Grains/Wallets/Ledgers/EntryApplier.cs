@@ -15,7 +15,7 @@ internal sealed class EntryApplier(
         CancellationToken cancellationToken
     );
 
-    /// <summary>Returns null once the database has the entries' effects, and no rollback can undo them yet keep the replica.</summary>
+    /// <summary>Returns null once the database has the entries' effects, and no rollback can undo them yet keep the log position.</summary>
     public async Task<Refusal?> ApplyAsync(IEnumerable<WalletNote> entries, LedgerReplica replica, bool acceptsLoss)
     {
         var isSavedWithRow = entries
@@ -37,10 +37,13 @@ internal sealed class EntryApplier(
         return row.Has(replica) ? null : LedgerRefusals.Stale;
     }
 
-    /// <summary>Ends a replay: rewrites moved addresses' paths, starts the rescan for restored addresses, and clears the alarm.</summary>
+    /// <summary>
+    /// Ends a replay: updates derivation paths after a key change, starts the rescan for restored addresses, and clears the alarm.
+    /// </summary>
     public async Task<Refusal?> FinishAsync(LedgerReplica replica)
     {
-        // A rollback can undo the deposit tables' last commit unnoticed. It can't undo both passes and keep the save between them.
+        // A rollback can undo the deposit tables' last commit unnoticed. So this step runs twice, around a save of the account, whose loss
+        // is noticed.
         if (replica.State is { IsMoving: true } or { RescanFrom: not null })
         {
             if (await RewriteAndRescanAsync(replica) is { } firstFailure)
@@ -73,8 +76,8 @@ internal sealed class EntryApplier(
         return refusal is null ? null : LedgerRefusals.AddressesNotRestored(row.Account.Name, refusal);
     }
 
-    // Deposit rows are written in transactions of their own, which a rollback could undo without touching the account's row. So the pass
-    // repeats until it finds nothing missing after a save of the account's row.
+    // The deposit tables are written in transactions of their own, which a rollback could undo without touching the account's database row.
+    // So the pass repeats until it finds nothing missing after a save of the account's database row.
     private async Task<Refusal?> ApplyToDepositRowsAsync(List<WalletNote> entries, LedgerReplica replica, bool acceptsLoss)
     {
         while (true)

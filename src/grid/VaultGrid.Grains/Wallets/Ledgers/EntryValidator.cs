@@ -3,7 +3,9 @@ namespace VaultGrid.Grains.Wallets;
 /// <summary>Checks entries before they are appended, against a database that has applied the whole log.</summary>
 internal sealed class EntryValidator(IWalletStore store, IDepositReplay deposits, AccountState row)
 {
-    /// <summary>True if the entry's effect is written in one transaction with the account's row, so that both roll back together.</summary>
+    /// <summary>
+    /// True if the entry's effect is written in one transaction with the account's database row, so that both roll back together.
+    /// </summary>
     public static bool IsSavedWithRow(WalletNote entry, WalletAccount account) =>
         entry is not (AddressNote or FreezeNote) && entry.Account == account.Name;
 
@@ -13,7 +15,8 @@ internal sealed class EntryValidator(IWalletStore store, IDepositReplay deposits
         var areSavedWithRow = entries.TrueForAll(entry => IsSavedWithRow(entry, row.Account));
         if (!areSavedWithRow)
         {
-            // After this save, a rollback that loses the other rows also changes the account's row, and so is noticed.
+            // After this save, a rollback that loses deposit addresses, sweeps or freezes also changes the account's database row, and so
+            // is noticed.
             if (!await row.SaveAsync(replica))
                 return false;
         }
@@ -33,7 +36,7 @@ internal sealed class EntryValidator(IWalletStore store, IDepositReplay deposits
         if ((await deposits.MissingFreezesAsync(entries)).Count > 0)
             return false;
 
-        // Rows that were read from the database count only if the database was not rolled back meanwhile.
+        // The database reads above count only if the database was not rolled back meanwhile.
         if (!areSavedWithRow || !payments.TrueForAll(row.IsUnderWay))
             await row.RefreshAsync();
         return row.Has(replica);
@@ -41,7 +44,10 @@ internal sealed class EntryValidator(IWalletStore store, IDepositReplay deposits
         static (string, uint) AssignmentOf(AddressNote entry) => (entry.Reference, entry.Index);
     }
 
-    /// <summary>Filters an orphaned branch's entries, or late journal lines, down to those that contradict no stored payment.</summary>
+    /// <summary>
+    /// Keeps the recovered entries that contradict no stored payment. They come from a log branch that a forced bootstrap cut off, or from
+    /// the legacy journal of release 0.4.0.
+    /// </summary>
     public async Task<List<WalletNote>> WithoutConflictsAsync(List<WalletNote> entries)
     {
         var kept = entries.FindAll(entry => entry is not (TermNote or SeededNote));

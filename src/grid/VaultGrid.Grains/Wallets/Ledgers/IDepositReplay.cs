@@ -3,13 +3,13 @@ namespace VaultGrid.Grains.Wallets;
 /// <summary>One account's deposit addresses and frozen deposits, as its ledger seeds, validates and restores them.</summary>
 internal interface IDepositReplay
 {
-    /// <summary>An entry for each deposit address in the database.</summary>
+    /// <summary>A ledger entry for each deposit address in the database.</summary>
     IAsyncEnumerable<AddressNote> ListAddressesAsync();
 
-    /// <summary>An entry for each frozen deposit in the database.</summary>
+    /// <summary>A ledger entry for each frozen deposit in the database.</summary>
     Task<IEnumerable<FreezeNote>> ListFreezesAsync();
 
-    /// <summary>An entry for each of these customer references that has an address in the database.</summary>
+    /// <summary>A ledger entry for each of these customer references that has an address in the database.</summary>
     Task<IEnumerable<AddressNote>> FindAddressesAsync(IEnumerable<string> references);
 
     /// <summary>Records that the ledger has these addresses, so that they may be given to callers.</summary>

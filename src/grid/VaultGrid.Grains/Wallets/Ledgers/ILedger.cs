@@ -3,10 +3,10 @@ namespace VaultGrid.Grains.Wallets;
 /// <summary>An account's replicated log, as payments use it. Each method returns null on success, or why the account must wait.</summary>
 internal interface ILedger
 {
-    /// <summary>Replays the ledger, unless that was done since the account's row was loaded.</summary>
+    /// <summary>Replays the ledger, unless that was done since the account was loaded from the database.</summary>
     Task<Refusal?> CatchUpAsync();
 
-    /// <summary>Reads a majority of the holders now, and applies the committed entries that the database lacks.</summary>
+    /// <summary>Reads a majority of the log's nodes now, and applies the committed entries that the database lacks.</summary>
     Task<Refusal?> ReadMajorityAsync();
 
     /// <summary>Commits entries about changes that the database has stored. Refused if a replay has overruled those changes.</summary>

@@ -55,7 +55,9 @@ internal sealed class LedgerCoordinator(
         return await WaitAsync(RunLockedAsync(log => ValidateAndAppendAsync(log, appended)), CallerTimeout);
     }
 
-    /// <summary>Catches the database and all holders up, and reconfigures if the holders have changed. A timeout is no refusal.</summary>
+    /// <summary>
+    /// Catches the database and all followers up, and reconfigures if the key's nodes have changed. A timeout is no refusal.
+    /// </summary>
     /// <param name="acceptsLacks">The operator's <c>--accept-lacks</c>: go on without a lost majority, and the entries it had.</param>
     public async Task<Refusal?> MaintainAsync(bool acceptsLacks)
     {
@@ -78,7 +80,7 @@ internal sealed class LedgerCoordinator(
         return State.IsBehind ? LedgerRefusals.CatchingUp(row.Account.Name, State) : LedgerRefusals.TimedOut(row.Account.Name);
     }
 
-    // Retries an operation that failed because another leader had written, or because the account's row had changed under it.
+    // Retries an operation that failed because another leader had written, or because the account's database row had changed under it.
     private Task<Refusal?> RunLockedAsync(Func<ReplicatedLog, Task<Refusal?>> operation) =>
         _lock.TakeAsync(async () =>
         {
@@ -106,7 +108,7 @@ internal sealed class LedgerCoordinator(
     private Task<Refusal?> ReadAsync() =>
         _read.RunAsync(() => RunLockedAsync(log => ReplayAsync(log, asLeader: false)), Freshness.StartedAfterNow);
 
-    // Applies all committed entries to the database. Afterwards the log exists, unless most holders only know the legacy journal.
+    // Applies all committed entries to the database. Afterwards the log exists, unless most nodes only know the legacy journal.
     private async Task<Refusal?> ReplayAsync(ReplicatedLog log, bool asLeader)
     {
         if (!log.Exists)
@@ -137,7 +139,7 @@ internal sealed class LedgerCoordinator(
         if (log.Exists)
             return null;
 
-        // An unverified file may be the ledger's last copy, so no empty ledger is bootstrapped beside it.
+        // A node's log file that fails its MAC check may be the ledger's last copy, so no empty ledger is bootstrapped beside it.
         if (log.UnverifiedFile is { } unverified)
             return unverified;
         if (!intended.Is(out var nodes, out var refusal))
@@ -147,7 +149,7 @@ internal sealed class LedgerCoordinator(
         if (Quorum.IsMajority(answered.Count, nodes.Length))
             return (await log.BootstrapAsync(nodes)).Refusal;
 
-        // A majority that includes legacy enclaves goes on with the journal.
+        // If a majority needs enclaves that are too old for ledgers, the account keeps using the legacy journal.
         answered.AddRange(nodes.Where(round.IsLegacyEnclave));
         return Quorum.IsMajority(answered.Count, nodes.Length) ? null : LedgerRefusals.NoMajority(row.Account.Name, nodes, answered);
     }
@@ -191,7 +193,8 @@ internal sealed class LedgerCoordinator(
         return await AppendBacklogAsync();
     }
 
-    // Copies the log to the holders, and makes them the voters once a majority has it. Copying runs outside the lock, so payments go on.
+    // Copies the log to the key's nodes, and makes them the voters once a majority has it. Copying runs outside the lock, so payments go
+    // on.
     private async Task<Refusal?> ReplicateToHoldersAsync()
     {
         var nodes = await holders.OrVotersAsync(Account);

@@ -1,6 +1,6 @@
 namespace VaultGrid.Grains.Wallets;
 
-/// <summary>Compares the ledger state in an account's row with the file ends that the nodes listed afterwards. Pure.</summary>
+/// <summary>Compares an account's ledger state in the database with where each node, asked afterwards, says its log ends. Pure.</summary>
 internal sealed class LedgerHealth
 {
     private readonly LedgerState _state;
@@ -32,10 +32,10 @@ internal sealed class LedgerHealth
 
     public WalletAccount Account { get; }
 
-    /// <summary>True while the account writes to the legacy journal, because too few of its holders support ledgers.</summary>
+    /// <summary>True while the account writes to the legacy journal, because too few of its nodes support ledgers.</summary>
     public bool UsesJournal { get; }
 
-    /// <summary>True if the journals that were unreachable when the ledger was seeded can be read now.</summary>
+    /// <summary>True if the legacy journals of nodes that were unreachable when the ledger was created can be read now.</summary>
     public bool CanImportLateLines { get; }
 
     /// <summary>True if the account has entries to replay, append or replicate, or must reconfigure.</summary>
@@ -78,7 +78,7 @@ internal sealed class LedgerHealth
         };
     }
 
-    // A file that has grown isn't counted as lagging: the slowest holder's position is saved only with the account's next change.
+    // A node whose log has grown isn't counted as lagging: the slowest node's position is saved only with the account's next change.
     private bool Lags(HolderFile file) =>
         file.Label == 0 || file.IsDoubted || (_state.Taken.IsAfter(file.Tip) && !_changedFiles.Contains(file.Node));
 }

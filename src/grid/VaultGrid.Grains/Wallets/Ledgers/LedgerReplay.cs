@@ -1,8 +1,8 @@
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>
-/// Applies committed entries to the database, and appends the history that the log lacks: the seed, orphaned branches and late journal
-/// lines. Every step is idempotent.
+/// Applies committed entries to the database, and appends the history that the log lacks: records older than the log, entries that a forced
+/// bootstrap cut off, and the rest of release 0.4.0's journal. Every step is idempotent.
 /// </summary>
 internal sealed class LedgerReplay(
     AccountState row,
@@ -54,7 +54,7 @@ internal sealed class LedgerReplay(
         return await applier.FinishAsync(replica);
     }
 
-    /// <summary>As the leader, applies and appends the journal lines of nodes that were unreachable when the ledger was seeded.</summary>
+    /// <summary>As the leader, applies and appends the legacy journals of nodes that were unreachable at the ledger's creation.</summary>
     public async Task<Refusal?> ImportRestOfLegacyJournalAsync(ReplicatedLog log)
     {
         if (await journal.ReadAsync(log.Replica, page => ImportJournalPageAsync(log, page)) is { } importFailure)
@@ -140,7 +140,7 @@ internal sealed class LedgerReplay(
         return await AppendAppliedAsync(log, entries);
     }
 
-    // Appends the entries that a forced bootstrap cut off again, unless the account has since decided their payments differently.
+    // Re-appends the log entries that a forced bootstrap cut off, unless the account has since decided their payments differently.
     private async Task<Refusal?> SalvageOrphanedBranchesAsync(ReplicatedLog log, bool acceptsLoss)
     {
         foreach (var branch in log.Replica.State.Strays)

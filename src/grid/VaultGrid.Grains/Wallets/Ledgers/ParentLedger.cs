@@ -7,7 +7,7 @@ internal sealed class ParentLedger(IGrainFactory grains, AccountState row) : ILe
 
     public async Task<Refusal?> ReadMajorityAsync()
     {
-        // A row that is reloaded during the call gets a new replica, which this read doesn't cover.
+        // An account that is reloaded from the database during the call gets a new log replica, which this read doesn't cover.
         var replica = row.Replica;
         var read = await grains.Account(row.Account.Parent!).ConfirmAsync(CancellationToken.None);
         if (read.Refusal is { } refusal)

@@ -59,12 +59,12 @@ internal sealed class PaymentReplay(IWalletStore store, AccountState state, ICha
         }
     }
 
-    // A caller with its own key, or another site, may have broadcast without an entry. Then only the chain can tell.
+    // A caller with its own key, or another site, may have broadcast without a ledger entry. Then only the chain can tell.
     private bool IsSurelyUnsent(Payment payment) =>
         state.Account.Key is not null
         && payment.Versions.All(version => !version.MayBeSigned && (version.Hash is null || IsSurelyUnlogged(payment, version.Hash)));
 
-    // If the ledger may have lost entries, only the activation that saw the signature knows that it was never logged.
+    // If the ledger may have lost entries, only the activation that saw the signature knows that it never reached the ledger.
     private bool IsSurelyUnlogged(Payment payment, string hash) =>
         state.UnloggedHashes.Contains(hash)
         || (state.Account.ChainRule is not { IsDoubted: true } && state.Replica.State.LacksSignatureOf(payment));

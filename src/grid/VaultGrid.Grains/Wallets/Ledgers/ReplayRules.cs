@@ -51,7 +51,9 @@ internal static class ReplayRules
         return SharesNonceOrCoins(stored, logged) ? stored.RecoveredAsSent(logged.Nonce, MissingTransactions(stored, logged)) : logged;
     }
 
-    /// <summary>The payment after applying a settlement entry, keeping its stored signed bytes; null if nothing changes.</summary>
+    /// <summary>
+    /// The payment after applying a ledger entry with its final state, keeping its stored signed bytes; null if nothing changes.
+    /// </summary>
     public static Payment? AfterFinalState(Payment? stored, Payment logged)
     {
         if (stored is null || stored.State == PaymentState.Dropped || stored.FinalStateRevision() >= logged.FinalStateRevision())

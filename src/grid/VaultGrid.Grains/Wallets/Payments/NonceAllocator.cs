@@ -5,7 +5,7 @@ namespace VaultGrid.Grains.Wallets;
 /// <list type="number">
 /// <item>Usually when it is ordered: <see cref="AssignAtOrderAsync"/>, or <see cref="BuildIfCaughtUp"/> for batches and fillers.</item>
 /// <item>
-/// If <see cref="PaymentWriter.MayDeferNonce"/> and keepers were found for it, once it is approved and passes all checks:
+/// If <see cref="PaymentWriter.MayDeferNonce"/> and fixed signing nodes were found for it, once it is approved and passes all checks:
 /// <see cref="AssignAfterApprovalAsync"/>.
 /// </item>
 /// <item>
@@ -26,7 +26,8 @@ internal sealed class NonceAllocator(IChainAccount onChain, AccountState state, 
     private bool IsCaughtUp => state.Replica.IsCaughtUp;
 
     /// <summary>
-    /// Refuses for lack of room. Only replayed payments exceed the limit, until the next poll, so that case is retriable.
+    /// Refuses an order because too many payments are unfinished. Only replayed payments exceed the limit, until the next poll, so that
+    /// case is retriable.
     /// </summary>
     public Refusal AccountFull(string why) =>
         new(state.Open.Count > WalletLimits.Open ? RefusalCode.GridUnavailable : RefusalCode.WalletLimit, why)

@@ -3,7 +3,7 @@ namespace VaultGrid.Grains.Wallets;
 /// <summary>How a payment ended, in the terms of events and ledger entries. Pure.</summary>
 internal static class PaymentFates
 {
-    /// <summary>The fate's name in event types and audit log actions.</summary>
+    /// <summary>The name of a payment's outcome in event types and audit log actions.</summary>
     public static string Name(this PaymentFate fate) =>
         fate switch
         {

@@ -92,5 +92,7 @@ internal sealed class EntryTree(ILogHost host, LedgerReplica replica, IGrainStor
 }
 
 /// <param name="Pages">The path's entries, loaded page by page.</param>
-/// <param name="OrphansBranch">True if the path leaves a branch that a bootstrap cut off, whose entries may have been committed.</param>
+/// <param name="OrphansBranch">
+/// True if the path leaves a log branch that a bootstrap cut off, whose entries may have been committed.
+/// </param>
 internal sealed record EntryPath(IAsyncEnumerable<LedgerRecord[]> Pages, bool OrphansBranch);

@@ -1,11 +1,11 @@
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>
-/// One round of parallel calls to holders. Calls that are still running when a quorum is reached finish in the background.
+/// One round of parallel calls to the log's nodes. Calls that are still running when a quorum is reached finish in the background.
 /// </summary>
 internal sealed class FanOut(IReadOnlyList<(NodeId Node, Task<Outcome<HolderFile>> Answer)> calls)
 {
-    /// <summary>The files that were read to their ends in this round.</summary>
+    /// <summary>The nodes' copies of the log that were read to their ends in this round.</summary>
     public List<HolderFile> Answered => [.. Completed.Where(one => one.Answer.Refusal is null).Select(one => one.Answer.Value)];
 
     public Task All => Task.WhenAll(calls.Select(one => one.Answer));

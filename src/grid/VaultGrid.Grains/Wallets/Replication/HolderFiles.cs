@@ -2,10 +2,10 @@ using VaultGrid.Enclave.Contracts;
 
 namespace VaultGrid.Grains.Wallets;
 
-/// <summary>Derives a follower's state (label, term, last entry) from the records in its append-only file. Pure.</summary>
+/// <summary>Derives a follower's state (voter id, term, last entry) from the records in its append-only file. Pure.</summary>
 internal static class HolderFiles
 {
-    /// <summary>Bounds the seal key shares kept for each file. An honest file gains a share only when a seal key was lost.</summary>
+    /// <summary>Bounds the MAC key shares kept for each node's log. An honest node gains a share only when a MAC key was lost.</summary>
     public const int MaxShares = 8;
 
     public static HolderFile FileOf(this LedgerState state, NodeId node) =>
@@ -13,7 +13,7 @@ internal static class HolderFiles
 
     public static LedgerPosition Position(this HolderFile file) => new(file.Count, file.Length, file.Hash);
 
-    /// <summary>The file's state after one more record.</summary>
+    /// <summary>The state of a node's log file after one more record.</summary>
     public static HolderFile After(this HolderFile file, FiledRecord filed)
     {
         var record = filed.Record;
@@ -28,7 +28,7 @@ internal static class HolderFiles
         };
     }
 
-    /// <summary>A file that has lost records is read again from its start, and never votes under its old label again.</summary>
+    /// <summary>A node's log that has lost records is reread from its start, and never votes under its old voter id again.</summary>
     public static HolderFile RolledBack(this HolderFile file) => new(file.Node) { LostLabels = [.. file.LostLabels.Union([file.Label])] };
 
     public static ImmutableArray<Hash256> WithShare(this ImmutableArray<Hash256> shares, Hash256? share) =>

@@ -1,18 +1,18 @@
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>
-/// The signatures and settlements that the database has and the ledger still lacks, as ranges of payment numbers. A settlement is a
+/// The signatures and final states that the database has and the ledger still lacks, as ranges of payment numbers. A final state is a
 /// payment's result in a final block, or the loss of that block in a reorg. Pure.
 /// </summary>
 internal static class LedgerBacklog
 {
-    /// <summary>How many settlements fill one entry, which is then sent along with the next append.</summary>
+    /// <summary>How many payments' final states fill one ledger entry, which is then sent along with the next append.</summary>
     public const int FinalStatesPerEntry = 16;
 
-    /// <summary>How many waiting settlements justify an append of their own.</summary>
+    /// <summary>How many payments' final states must wait to justify a ledger append of their own.</summary>
     public const int FinalStatesPerCall = 256;
 
-    /// <summary>True if enough settlements wait, or if a reorg has made a logged settlement wrong.</summary>
+    /// <summary>True if enough payments' final states wait to be appended, or a reorg has undone one in the ledger.</summary>
     public static bool HasUnloggedFinalStates(this LedgerState state, int minimum) =>
         state.Corrections > 0 || state.UnnotedEnds.Sum(run => (long)(run.Last - run.First + 1)) >= minimum;
 
@@ -26,7 +26,7 @@ internal static class LedgerBacklog
         before is { State: PaymentState.AwaitsSignature }
         && after is { State: PaymentState.AwaitsNode, Versions: [{ RequestId: not null }] };
 
-    /// <summary>The numbers of the payments whose settlements go into the next append.</summary>
+    /// <summary>The numbers of the payments whose final states go into the next ledger append.</summary>
     public static IEnumerable<NonceRun> NextFinalStates(this LedgerState state)
     {
         ulong room = FinalStatesPerCall;
@@ -42,5 +42,5 @@ internal static class LedgerBacklog
     }
 }
 
-/// <summary>Settlement entries that are ready to append, and the part of the backlog that they cover.</summary>
+/// <summary>Ledger entries with payments' final states, ready to append, and the part of the backlog that they cover.</summary>
 internal sealed record UnloggedFinalStates(ImmutableArray<WalletNote> Entries, ImmutableArray<NonceRun> Numbers, int Corrections);

@@ -6,23 +6,23 @@ namespace VaultGrid.Grains.Wallets;
 
 internal enum LedgerRecordKind
 {
-    /// <summary>Gives the file the random id under which it votes.</summary>
+    /// <summary>Gives a node's log file the random id under which it votes.</summary>
     Label = 1,
 
-    /// <summary>The file's vote for a term. No leader of an earlier term appends after a claim.</summary>
+    /// <summary>A node's vote for a term. No leader of an earlier term appends after this record.</summary>
     Claim = 2,
 
     Entry = 3,
 
-    /// <summary>The holder's Shamir share of the MAC key that seals records.</summary>
+    /// <summary>The node's Shamir share of the MAC key that authenticates log records.</summary>
     SealKeyShare = 4,
 }
 
-/// <summary>One record of a holder's ledger file (docs/reference/formats.md, "The wallet's notes").</summary>
+/// <summary>One record of a node's ledger file (docs/reference/formats.md, "The wallet's notes").</summary>
 /// <param name="Kind">The record's type.</param>
-/// <param name="Value">A label record's label, or a claim's or entry's term.</param>
+/// <param name="Value">The voter id in a label record, or the term of a vote or an entry.</param>
 /// <param name="Number">An entry's index in the log.</param>
-/// <param name="Bytes">The encoded record, without its seal (MAC).</param>
+/// <param name="Bytes">The encoded record, without its MAC.</param>
 internal sealed record LedgerRecord(LedgerRecordKind Kind, long Value, long Number, ReadOnlyMemory<byte> Bytes)
 {
     private const int HeadLength = 1 + (2 * sizeof(long));

@@ -3,7 +3,7 @@ namespace VaultGrid.Grains.Wallets;
 /// <summary>Why an account waits for its ledger. Callers may repeat their calls.</summary>
 internal static class LedgerRefusals
 {
-    /// <summary>A decision rested on outdated state: another leader has written, or the account's row has changed.</summary>
+    /// <summary>A decision rested on outdated state: another leader has written, or the account's database row has changed.</summary>
     public static readonly Refusal Stale = new(
         RefusalCode.GridUnavailable,
         "the account's ledger has news that the database lacked; repeat the call"
@@ -14,7 +14,7 @@ internal static class LedgerRefusals
 
     public static bool IsStale(this Refusal? refusal) => refusal is { Reason.Kind: ReasonKind.LedgerOvertaken };
 
-    /// <summary>Names a damaged file before any silent node, since that file's node is up and its repair may lose no entry.</summary>
+    /// <summary>Names a damaged log file before any silent node, since that file's node is up and its repair may lose no entry.</summary>
     public static Refusal NoMajority(string account, ImmutableArray<Roster> configurations, FanOut round)
     {
         foreach (var node in Quorum.NodesOf(configurations))
@@ -63,7 +63,7 @@ internal static class LedgerRefusals
     /// <summary>The database is not known to have applied the whole ledger yet.</summary>
     public static Refusal Behind(string detail) => new(RefusalCode.GridUnavailable, detail) { Reason = ReasonKind.LedgerCatchingUp };
 
-    /// <summary>Too few of the ledger's holders answer.</summary>
+    /// <summary>Too few of the ledger's nodes answer.</summary>
     public static Refusal WithoutMajority(string detail) =>
         new(RefusalCode.GridUnavailable, detail) { Reason = ReasonKind.LedgerWithoutMajority };
 }

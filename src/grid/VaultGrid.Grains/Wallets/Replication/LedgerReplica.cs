@@ -4,7 +4,7 @@ namespace VaultGrid.Grains.Wallets;
 
 /// <summary>
 /// One activation's copy of a ledger, and the only writer of <see cref="LedgerState"/>. The account's next database transaction saves the
-/// replica; reloading the account's row replaces it. I1, I2 and so on are from Ledgers/SPEC.md, "Invariants".
+/// replica; reloading the account's database row replaces it. I1, I2 and so on are from Ledgers/SPEC.md, "Invariants".
 /// </summary>
 internal sealed class LedgerReplica(LedgerState stored)
 {
@@ -13,7 +13,7 @@ internal sealed class LedgerReplica(LedgerState stored)
     /// <summary>The first state of an account that the database had lost, and whose whole ledger must be replayed.</summary>
     public static LedgerState AwaitingReplay => new() { IsBehind = true };
 
-    /// <summary>The part of the replica that is stored in the account's row.</summary>
+    /// <summary>The part of the replica that is stored in the account's database row.</summary>
     public LedgerState State { get; private set; } = stored;
 
     /// <summary>Raft's currentTerm: the highest term that any leader is known to have claimed. Never falls.</summary>
@@ -30,11 +30,13 @@ internal sealed class LedgerReplica(LedgerState stored)
     /// <summary>Raft's lastApplied: the database has the effects of all entries up to this one.</summary>
     public NotePlace LastApplied => State.Taken;
 
-    /// <summary>False until the ledger was replayed after the row was loaded. Until then, a restored row may lack payments.</summary>
+    /// <summary>
+    /// False until the ledger was replayed after the account was loaded. Until then, a restored database may lack payments.
+    /// </summary>
     public bool HasReplayed { get; private set; }
 
     /// <summary>
-    /// True if the ledger was replayed and no holder has shown newer entries since. Only then are nonces and coins assigned.
+    /// True if the ledger was replayed and no node has shown newer entries since. Only then are nonces and coins assigned.
     /// </summary>
     public bool IsCaughtUp => HasReplayed && !State.IsBehind;
 
@@ -47,7 +49,7 @@ internal sealed class LedgerReplica(LedgerState stored)
         State = State with { Term = term };
     }
 
-    /// <summary>Adopts a higher term found in a holder's file, which ends this replica's leadership.</summary>
+    /// <summary>Adopts a higher term found in a follower's log, which ends this replica's leadership.</summary>
     public void ObserveTerm(long term)
     {
         if (term > CurrentTerm)
@@ -77,7 +79,7 @@ internal sealed class LedgerReplica(LedgerState stored)
         Add(entry);
     }
 
-    /// <summary>Adds an entry read from a holder's file. An unknown newer entry blocks the account until the ledger is replayed.</summary>
+    /// <summary>Adds an entry read from a follower's log. An unknown newer entry blocks the account until the ledger is replayed.</summary>
     public void Receive(LedgerRecord entry)
     {
         ObserveTerm(entry.Place.Term);
@@ -86,7 +88,7 @@ internal sealed class LedgerReplica(LedgerState stored)
         Add(entry);
     }
 
-    /// <summary>Advances the commit index to the entry if the holders' answers satisfy the commit rule.</summary>
+    /// <summary>Advances the commit index to the entry if the followers' answers satisfy the commit rule.</summary>
     public bool TryCommit(NotePlace entry, ImmutableArray<Roster> configurations, IReadOnlyList<HolderFile> answered)
     {
         if (!Quorum.IsCommitted(entry, configurations, answered))
@@ -102,10 +104,10 @@ internal sealed class LedgerReplica(LedgerState stored)
         State = State with { Taken = entry };
     }
 
-    /// <summary>Keeps the committed configurations in the row, for maintenance and status. Quorums use the ones in the log.</summary>
+    /// <summary>Keeps the committed configurations in the database, for maintenance and status. Quorums use the ones in the log.</summary>
     public void ApplyConfigurations(ImmutableArray<Roster> configurations) => State = State with { Rosters = configurations };
 
-    /// <summary>Records how far a holder's file was read or written, like Raft's matchIndex.</summary>
+    /// <summary>Records how far a follower's log was read or written, like Raft's matchIndex.</summary>
     public void UpdateFile(HolderFile file)
     {
         Require(file.Label == 0 || !file.LostLabels.Contains(file.Label), "I6: a file that lost records must not vote under its old label");
@@ -118,7 +120,7 @@ internal sealed class LedgerReplica(LedgerState stored)
             _unsaved.Remove(entry);
     }
 
-    /// <summary>Remembers the last entry of a branch that a forced bootstrap cut off. Payments on that branch may have been sent.</summary>
+    /// <summary>Remembers the last entry of a log branch that a forced bootstrap cut off. Its payments may have been sent.</summary>
     public void AddOrphanedBranch(NotePlace last) => State = State with { Strays = [.. State.Strays.Union([last])] };
 
     public void MarkBranchSalvaged(NotePlace last) => State = State with { Strays = State.Strays.Remove(last) };
@@ -129,7 +131,7 @@ internal sealed class LedgerReplica(LedgerState stored)
             State = State with { SealKeys = State.SealKeys.AddRange(added) };
     }
 
-    /// <summary>Makes a known key the one that seals new records.</summary>
+    /// <summary>Makes a known MAC key the one that authenticates new log records.</summary>
     public void PreferSealKey(Hash256 key)
     {
         if (State.SealKeys[0] != key)
@@ -183,7 +185,7 @@ internal sealed class LedgerReplica(LedgerState stored)
     /// <summary>Moves the read position in one cluster's legacy journal.</summary>
     public void AdvanceJournal(NotePlace from, NotePlace to) => State = State with { Journals = State.Journals.Remove(from).Add(to) };
 
-    /// <summary>Adds a database transaction's new signatures and settlements to the backlog of changes that the ledger lacks.</summary>
+    /// <summary>Adds a database transaction's new signatures and final states to the backlog of changes that the ledger lacks.</summary>
     /// <param name="changed">The payments that the transaction writes.</param>
     /// <param name="replayed">The ids of the payments whose changes come from the ledger itself.</param>
     /// <param name="before">The payments in flight before the transaction, by id.</param>
@@ -206,7 +208,9 @@ internal sealed class LedgerReplica(LedgerState stored)
     public void MarkSignaturesAppended(IEnumerable<Payment> payments) =>
         State = State with { UnnotedSignatures = State.UnnotedSignatures.Without(NumbersOf(payments)) };
 
-    /// <summary>Removes settlements from the backlog, unless a reorg may have changed them since they were read.</summary>
+    /// <summary>
+    /// Removes payments' final states from the ledger's backlog, unless a reorg may have changed them since they were read.
+    /// </summary>
     public void MarkFinalStatesAppended(UnloggedFinalStates logged)
     {
         if (State.Corrections != logged.Corrections)

@@ -4,12 +4,12 @@ using VaultGrid.Model.Wire;
 
 namespace VaultGrid.Grains.Wallets;
 
-/// <summary>Seals each record with a MAC, so that a holder can't forge records in its file (Ledgers/SPEC.md, "Seals").</summary>
+/// <summary>Adds a MAC to each log record, so that a node can't forge records in its copy (Ledgers/SPEC.md, "Seals").</summary>
 internal sealed class LedgerSeals(LedgerReplica replica)
 {
     private const int SealLength = 16;
 
-    // Includes shares from rejected pages: without the key, the first file read is always rejected, yet its share is needed.
+    // Includes MAC key shares from rejected pages: without the key, the first log read is always rejected, yet its share is needed.
     private readonly Dictionary<NodeId, ImmutableArray<Hash256>> _shares = replica.State.Files.ToDictionary(
         file => file.Node,
         file => file.Pieces
@@ -17,14 +17,14 @@ internal sealed class LedgerSeals(LedgerReplica replica)
 
     private ImmutableArray<Hash256> Keys => replica.State.SealKeys;
 
-    /// <summary>Parses a stored record without verifying its seal. Returns null for malformed bytes.</summary>
+    /// <summary>Parses a stored record without verifying its MAC. Returns null for malformed bytes.</summary>
     public static LedgerRecord? Peek(ReadOnlyMemory<byte> stored) =>
         stored.Length < SealLength ? null : LedgerRecord.Parse(stored[..^SealLength]);
 
-    /// <summary>With one or two holders, seals aren't required: a lone survivor's single share could not recover the seal key.</summary>
+    /// <summary>With one or two nodes, log MACs aren't required: a lone survivor's single share could not recover the MAC key.</summary>
     public static bool IsExempt(NodeId node, ImmutableArray<NodeId> holders) => holders.Length <= 2 && holders.Contains(node);
 
-    /// <summary>The node's share of the current seal key. Generates the key if the ledger has none.</summary>
+    /// <summary>The node's share of the current MAC key. Generates the key if the ledger has none.</summary>
     public Hash256 ShareFor(NodeId node)
     {
         if (Keys.IsEmpty)
@@ -32,7 +32,7 @@ internal sealed class LedgerSeals(LedgerReplica replica)
         return SealKeys.ShareOf(Keys[0], node);
     }
 
-    /// <summary>Seals records for appending at the file's known end.</summary>
+    /// <summary>Adds MACs to records, for appending at the known end of a node's log.</summary>
     public IEnumerable<FiledRecord> Seal(HolderFile file, IEnumerable<LedgerRecord> records)
     {
         var at = file.Position();
@@ -44,7 +44,7 @@ internal sealed class LedgerSeals(LedgerReplica replica)
         }
     }
 
-    /// <summary>Verifies the seals of a page that follows the file's known end. Stops at the first malformed record.</summary>
+    /// <summary>Verifies the MACs of the records after the known end of a node's log. Stops at the first malformed record.</summary>
     public List<FiledRecord> Verify(HolderFile file, IReadOnlyList<ReadOnlyMemory<byte>> page)
     {
         var records = page.Select(Peek).TakeWhile(record => record is not null).OfType<LedgerRecord>().ToList();
@@ -66,7 +66,7 @@ internal sealed class LedgerSeals(LedgerReplica replica)
         return verified;
     }
 
-    // The MAC covers the node and the hash of all earlier records, so a holder can't omit, reorder or borrow records.
+    // The MAC covers the node and the hash of all earlier records, so a node can't omit, reorder or borrow records.
     private static byte[] SealOf(Hash256 key, NodeId node, LedgerPosition at, LedgerRecord record)
     {
         var message = new WireWriter().U64(node.Cluster.Number).U64(node.Index).Hash(at.Hash).Fixed(record.Bytes.Span);
@@ -85,9 +85,9 @@ internal sealed class LedgerSeals(LedgerReplica replica)
 }
 
 /// <param name="Record">The decoded record.</param>
-/// <param name="Stored">The record's bytes in the file, seal included.</param>
+/// <param name="Stored">The record's bytes in the log file, MAC included.</param>
 /// <param name="End">The file position after the record.</param>
-/// <param name="Key">The key under which the record's seal verifies; null if no known key does.</param>
+/// <param name="Key">The key under which the record's MAC verifies; null if no known key does.</param>
 internal sealed record FiledRecord(LedgerRecord Record, ReadOnlyMemory<byte> Stored, LedgerPosition End, Hash256? Key)
 {
     public bool IsSealed => Key is not null;

@@ -7,7 +7,7 @@ internal static class LogOrder
 
     /// <summary>
     /// A term above the known one. Random low bits tell rival candidates apart. The high bits follow the clock, only so that a forced
-    /// bootstrap outranks the terms in the files that it couldn't read.
+    /// bootstrap outranks the terms in the nodes' logs that it couldn't read.
     /// </summary>
     public static long NextTerm(long known, DateTimeOffset now, long random) =>
         (Math.Max((known >> RandomBits) + 1, now.ToUnixTimeMilliseconds()) << RandomBits) | (random & ((1 << RandomBits) - 1));

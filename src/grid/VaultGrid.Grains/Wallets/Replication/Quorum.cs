@@ -7,15 +7,15 @@ namespace VaultGrid.Grains.Wallets;
 internal static class Quorum
 {
     /// <summary>
-    /// The commit rule: a quorum's files end in the entry, and are still in the entry's term. An entry that a later leader has merely
-    /// copied to a majority can still be overwritten (Raft, figure 8). Committing an entry commits all entries before it.
+    /// The commit rule: a quorum's logs end in the entry, and are still in the entry's term. An entry that a later leader has merely copied
+    /// to a majority can still be overwritten (Raft, figure 8). Committing an entry commits all entries before it.
     /// </summary>
     public static bool IsCommitted(NotePlace entry, ImmutableArray<Roster> configurations, IReadOnlyList<HolderFile> answered) =>
         HasQuorum(configurations, answered, file => file.Tip == entry && file.Term == entry.Term);
 
     /// <summary>
-    /// True if a quorum of each configuration has answered and agrees: a majority, or half if the others answer that they have no
-    /// voter's file. Joint consensus has two configurations.
+    /// True if a quorum of each configuration has answered and agrees: a majority, or half if the others answer that they lack the log file
+    /// that had their vote. Joint consensus has two configurations.
     /// </summary>
     public static bool HasQuorum(
         ImmutableArray<Roster> configurations,
@@ -24,7 +24,8 @@ internal static class Quorum
     ) => !configurations.IsEmpty && configurations.All(configuration => HasQuorum(configuration, answered, agrees));
 
     /// <summary>
-    /// A voter is a labelled file rather than a node, so a node's new disk doesn't inherit its vote. Label 0 is a vacancy.
+    /// A voter is a log file with a random id (its label) rather than a node, so a node's new disk doesn't inherit its vote. Label 0 is a
+    /// vacancy.
     /// </summary>
     public static bool IsFileOf(RosterSeat voter, HolderFile file) =>
         voter.Label != 0 && (voter.Node, voter.Label) == (file.Node, file.Label);
@@ -40,7 +41,7 @@ internal static class Quorum
         var votes = voters.Count(voter => answered.Any(file => IsFileOf(voter, file) && agrees(file)));
         var lost = voters.Count(voter => answered.Any(file => file.Node == voter.Node && !IsFileOf(voter, file)));
 
-        // Half of the voters intersect every majority. They are a quorum if the other half lost its files, and so can't form a second one.
+        // Half of the voters intersect every majority. They are a quorum if the other half lost its logs, and so can't form a second one.
         var isSurvivingHalf = votes == lost && votes + lost == voters.Length;
         return IsMajority(votes, voters.Length) || isSurvivingHalf;
     }

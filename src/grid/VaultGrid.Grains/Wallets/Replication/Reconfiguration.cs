@@ -13,8 +13,8 @@ internal static class Reconfiguration
         };
 
     /// <summary>
-    /// True if the target only adds vacancies, or trades voters for them. Each majority of such a target is already a majority of the
-    /// current configuration, so reconfiguring before a new node answers would only cost fault tolerance.
+    /// True if the target only adds vacancies (members that can't vote), or trades voters for them. Each majority of such a target is
+    /// already a majority of the current configuration, so reconfiguring before a new node answers would only cost fault tolerance.
     /// </summary>
     public static bool IsPremature(ImmutableArray<Roster> current, Roster target) =>
         current is [var only]
@@ -34,7 +34,7 @@ internal static class Reconfiguration
     public static bool AreSame(ImmutableArray<Roster> one, ImmutableArray<Roster> other) =>
         one.Length == other.Length && one.Zip(other).All(pair => pair.First.Seats.SequenceEqual(pair.Second.Seats));
 
-    /// <summary>The configuration of these nodes. A silent node keeps its newest label; a silent new node becomes a vacancy.</summary>
+    /// <summary>The configuration of these nodes. A silent node keeps its newest voter id; a silent new node can't vote.</summary>
     public static Roster Target(IEnumerable<NodeId> nodes, IReadOnlyList<HolderFile> answered, ImmutableArray<Roster> current)
     {
         var voters = current.Reverse().SelectMany(configuration => configuration.Seats);

@@ -4,7 +4,7 @@ using static VaultGrid.Grains.Wallets.Quorum;
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>
-/// Raft's candidate and leader, with the holders' append-only files as followers (Ledgers/SPEC.md). Operations return the last committed
+/// Raft's candidate and leader, with the nodes' append-only files as followers (Ledgers/SPEC.md). Operations return the last committed
 /// entry. Callers run one operation at a time; only <see cref="SyncAsync"/> may overlap with others.
 /// </summary>
 internal sealed class ReplicatedLog
@@ -33,7 +33,7 @@ internal sealed class ReplicatedLog
     /// <summary>False until an entry of this ledger is known.</summary>
     public bool Exists => Replica.LastEntry != NotePlace.Start;
 
-    /// <summary>Set while a node shows records without a valid seal: it forges, or is the only reachable node with the ledger.</summary>
+    /// <summary>Set while a node shows records without a valid MAC: it forges, or is the only reachable node with the ledger.</summary>
     public Refusal? UnverifiedFile => UnverifiedNodes is [var node, ..] ? LedgerRefusals.Unverified(_host.Origin.Name, node) : null;
 
     private ImmutableArray<NodeId> UnverifiedNodes => [.. Replica.State.Files.Where(file => file.IsDoubted).Select(file => file.Node)];
@@ -93,7 +93,9 @@ internal sealed class ReplicatedLog
         return Replica.LastCommitted;
     }
 
-    /// <summary>Reads these nodes' files; a leader also catches them up, voters or not. Returns the files that answered.</summary>
+    /// <summary>
+    /// Reads these nodes' logs; a leader also catches them up, voters or not. Returns the log state of each node that answered.
+    /// </summary>
     public async Task<List<HolderFile>> SyncAsync(ImmutableArray<NodeId> nodes)
     {
         _replicator.AddLearners(nodes);
@@ -102,7 +104,9 @@ internal sealed class ReplicatedLog
         return round.Answered;
     }
 
-    /// <summary>Asks all nodes for a ledger that the database doesn't know, until one has it or most holders have none.</summary>
+    /// <summary>
+    /// Asks all nodes for a ledger that the database doesn't know, until one has it or most of the key's nodes have none.
+    /// </summary>
     public async Task<FanOut> DiscoverAsync(ImmutableArray<NodeId> holders)
     {
         _replicator.StepDown();
@@ -113,7 +117,7 @@ internal sealed class ReplicatedLog
         if (Exists || keys == Replica.State.SealKeys)
             return round;
 
-        // A seal key was recovered in this round, so files that were rejected may verify now.
+        // A MAC key was recovered in this round, so nodes' logs that were rejected may verify now.
         return await DiscoverAsync(holders);
 
         bool HasAnswered(NodeId node, List<HolderFile> files) => files.Exists(file => file.Node == node) || round.IsLegacyEnclave(node);
@@ -132,8 +136,8 @@ internal sealed class ReplicatedLog
     }
 
     /// <summary>
-    /// Accepts files without valid seals, on the operator's order. While a voter's verified file answers, only the holders that a bootstrap
-    /// left out are trusted, so a forging voter stays excluded.
+    /// Accepts nodes' logs without valid MACs, on the operator's order. While a voter with a verified log answers, only the key's nodes
+    /// that a bootstrap left out are trusted, so a forging voter stays excluded.
     /// </summary>
     public async Task TrustUnverifiedAsync()
     {
@@ -151,7 +155,7 @@ internal sealed class ReplicatedLog
         );
     }
 
-    // Reads a majority's files to their ends, and returns the newest entry found, committed or not.
+    // Reads a majority's logs to their ends, and returns the newest entry found, committed or not.
     private async Task<Outcome<NotePlace>> ReadMajorityAsync()
     {
         var newest = Replica.LastEntry;
@@ -183,7 +187,7 @@ internal sealed class ReplicatedLog
         return await ReadMajorityAsync();
     }
 
-    // Raft's RequestVote: a file votes by storing the candidate's claim of the term.
+    // Raft's RequestVote: a node votes by storing the candidate's claim of the term.
     private async Task<Outcome<NotePlace>> ElectAsync(NotePlace predecessor, ImmutableArray<Roster> next)
     {
         var current = await Tree.ConfigurationsAtAsync(predecessor);

@@ -3,8 +3,8 @@ using VaultGrid.Enclave.Contracts;
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>
-/// Reads each holder's file to its end and, for a leader, appends the records that the file lacks. Each holder has one call in flight, and
-/// a slow holder delays no other. Not thread-safe: one activation owns it.
+/// Reads each follower's log to its end and, for a leader, appends the records that it lacks. Each follower has one call in flight, and a
+/// slow one delays no other. Not thread-safe: one activation owns it.
 /// </summary>
 internal sealed class Replicator(ILogHost host, LedgerReplica replica, EntryTree tree)
 {
@@ -39,7 +39,7 @@ internal sealed class Replicator(ILogHost host, LedgerReplica replica, EntryTree
     /// <summary>Syncs with the nodes in parallel. Each answer comes from a call that starts after this one.</summary>
     public FanOut Sync(IEnumerable<NodeId> nodes) => new([.. nodes.Select(node => (node, JoinNextSyncAsync(node)))]);
 
-    /// <summary>Syncs with the nodes once, and accepts their records without valid seals.</summary>
+    /// <summary>Syncs with the nodes once, and accepts their records without valid MACs.</summary>
     public async Task SyncWithoutVerifyingAsync(ImmutableArray<NodeId> nodes)
     {
         _trustedByOperator = nodes;
@@ -78,7 +78,7 @@ internal sealed class Replicator(ILogHost host, LedgerReplica replica, EntryTree
             if (wasAtEnd && (mayAppend || leadership is null))
                 return replica.State.FileOf(node);
 
-            // A file that showed unknown records is read to its end before the next append.
+            // A node's log that showed unknown records is read to its end before the next append.
             mayAppend = wasAtEnd;
         }
     }
@@ -87,7 +87,7 @@ internal sealed class Replicator(ILogHost host, LedgerReplica replica, EntryTree
     {
         var file = replica.State.FileOf(node);
 
-        // A sealed claim of a higher term would have deposed this leader. So this claim is unsealed, and disqualifies only its own file.
+        // An authentic vote for a higher term would have deposed this leader. So this one has no valid MAC, and disqualifies only its node.
         if (file.Term > leadership.Term)
         {
             var read = await ReadPageAsync(node);
@@ -109,7 +109,7 @@ internal sealed class Replicator(ILogHost host, LedgerReplica replica, EntryTree
         var path = await tree.PathAsync(file.Tip, leadership.LastEntry);
         if (path.OrphansBranch)
         {
-            // Save the orphaned branch first: after the append, the file's last entry no longer points to it.
+            // First save the tip of the log branch that a bootstrap cut off: after the append, this node's log no longer ends in it.
             replica.AddOrphanedBranch(file.Tip);
             if (!await host.SaveAsync(replica))
                 return LedgerRefusals.Stale;
@@ -130,7 +130,7 @@ internal sealed class Replicator(ILogHost host, LedgerReplica replica, EntryTree
         return true;
     }
 
-    // Before a leader's entries, a file needs its share of the seal key, a label, and the claim of the leader's term.
+    // Before a leader's entries, a node's log needs its share of the MAC key, a voter id, and its vote for the leader's term.
     private List<LedgerRecord> MissingPreamble(HolderFile file, Leadership leadership)
     {
         var records = new List<LedgerRecord>();
@@ -146,7 +146,7 @@ internal sealed class Replicator(ILogHost host, LedgerReplica replica, EntryTree
 
     private Task<Outcome<bool>> ReadPageAsync(NodeId node) => CompareAndAppendAsync(node, []);
 
-    // True if the file ended at the known position, and so stored the records. Otherwise the replica learns the file's next page.
+    // True if the node's log ended at the known position, and so stored the records. Otherwise the replica learns that log's next page.
     private async Task<Outcome<bool>> CompareAndAppendAsync(NodeId node, List<LedgerRecord> records)
     {
         var file = replica.State.FileOf(node);
@@ -167,7 +167,7 @@ internal sealed class Replicator(ILogHost host, LedgerReplica replica, EntryTree
         if (next is null || next.Position() != page.Next)
             return Inconsistent;
 
-        // A valid seal also vouches for the entries before it, which the sealing leader had accepted.
+        // A valid MAC also vouches for the entries before it, which the leader that wrote the MAC had accepted.
         var isTrusted = received.Exists(one => !one.IsSealed) && await IsTrustedAsync(node);
         var endsUnsealed = received.FindLast(one => one.IsSealed || one.IsEntry) is { IsSealed: false };
         if (!isTrusted && endsUnsealed)
@@ -222,7 +222,7 @@ internal sealed class Replicator(ILogHost host, LedgerReplica replica, EntryTree
         {
             replica.Receive(record);
 
-            // Every voter has a share of the newest entry's seal key. Some may lack the key of a bootstrap that lost a race.
+            // Every voter has a share of the newest entry's MAC key. Some may lack the key of a bootstrap that lost a race.
             if (record.Place == replica.LastEntry && filed.Key is { } key)
                 replica.PreferSealKey(key);
         }
@@ -231,6 +231,6 @@ internal sealed class Replicator(ILogHost host, LedgerReplica replica, EntryTree
 
 /// <summary>What a candidate or leader replicates, and to whom.</summary>
 /// <param name="Term">The term that the candidate or leader has claimed.</param>
-/// <param name="Followers">The nodes whose files are written: voters and learners.</param>
+/// <param name="Followers">The nodes whose logs are written: voters and learners.</param>
 /// <param name="LastEntry">The end of the leader's log. Null for a candidate, which only collects votes.</param>
 internal sealed record Leadership(long Term, ImmutableArray<NodeId> Followers, NotePlace? LastEntry);

@@ -4,7 +4,7 @@ using System.Security.Cryptography;
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>
-/// Shares the MAC key of <see cref="LedgerSeals"/> among the holders, by Shamir's scheme with a threshold of two. The line's slope is a
+/// Shares the MAC key of <see cref="LedgerSeals"/> among the log's nodes, by Shamir's scheme with a threshold of two. The line's slope is a
 /// hash of the key, so a recovered key can be checked against its shares.
 /// </summary>
 internal static class SealKeys

@@ -3,14 +3,14 @@ using VaultGrid.Enclave.Contracts;
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>
-/// Reads ahead in a file whose first seal key is lost. A later valid seal proves that a leader accepted the earlier records.
+/// Reads ahead in a node's log whose first MAC key is lost. A later valid MAC proves that a leader accepted the earlier records.
 /// </summary>
 internal sealed class SealLookahead(ILogHost host, LedgerReplica replica, LedgerSeals seals)
 {
     private readonly HashSet<(NodeId, LedgerPosition)> _vouched = [];
     private readonly Dictionary<NodeId, (LedgerPosition End, int Keys)> _failedSearches = [];
 
-    /// <summary>True if a record with a valid seal follows the file's known position.</summary>
+    /// <summary>True if a record with a valid MAC follows the known position in a node's log.</summary>
     public async Task<bool> FindSealAsync(HolderFile file, LedgerPosition end)
     {
         if (_vouched.Contains((file.Node, file.Position())))

@@ -3,9 +3,9 @@ using Orleans.Storage;
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>
-/// An account's row and its unfinished payments, as last stored. Commits are serialised by a lock, and the database accepts each only on
-/// top of the version before. Of two activations one therefore loses, reloads and decides again, so no nonce or coin is handed out twice.
-/// Not thread-safe: only the turns of one grain activation use an instance.
+/// An account's database row and its unfinished payments, as last stored. Commits are serialised by a lock, and the database accepts each
+/// only on top of the version before. Of two activations one therefore loses, reloads and decides again, so no nonce or coin is handed out
+/// twice. Not thread-safe: only the turns of one grain activation use an instance.
 /// </summary>
 internal sealed partial class AccountState(IWalletStore store, WalletAccount account, TimeProvider time, ILogger logger)
 {
@@ -120,7 +120,9 @@ internal sealed partial class AccountState(IWalletStore store, WalletAccount acc
         return found;
     }
 
-    /// <summary>Reads the settlements that the ledger lacks. Takes the lock, since the replica lists each before it is stored.</summary>
+    /// <summary>
+    /// Reads the payments' final states that the ledger lacks. Takes the lock, since the replica lists each before it is stored.
+    /// </summary>
     public Task<UnloggedFinalStates> ReadUnloggedFinalStatesAsync() =>
         _lock.TakeAsync(async () =>
         {
@@ -204,7 +206,7 @@ internal sealed partial class AccountState(IWalletStore store, WalletAccount acc
             return [.. changed];
         });
 
-    /// <summary>Applies a change to the current version of the account's row.</summary>
+    /// <summary>Applies a change to the current version of the account's database row.</summary>
     public Task ChangeAccountAsync(Func<WalletAccount, WalletAccount> change) =>
         TransactAsync(() => Task.FromResult<(bool, AccountChange?)>((true, new(change(Account), []))));
 
@@ -227,8 +229,8 @@ internal sealed partial class AccountState(IWalletStore store, WalletAccount acc
         new(payments.Aggregate(Account, (next, payment) => CommitRules.AccountAfter(next, payment, time)), payments);
 
     /// <summary>
-    /// Timestamps a changed payment. A transition that the table of phases lacks is logged but still stored: it may record a signature or
-    /// a block, which no refusal would undo.
+    /// Timestamps a changed payment. A transition that the table of phases lacks causes a warning but is still stored: it may record a
+    /// signature or a block, which no refusal would undo.
     /// </summary>
     public Payment Transition(Payment before, Payment after, bool isRecovery = false)
     {
@@ -366,7 +368,7 @@ internal sealed partial class AccountState(IWalletStore store, WalletAccount acc
         return own.IsCompletedSuccessfully && await own is { } written && written.Version == stored;
     }
 
-    // The row is read before the payments: if a commit comes in between, the row's old version makes the next commit fail.
+    // The account is read before the payments: if a commit comes in between, the account's old version makes the next commit fail.
     private async Task LoadAsync()
     {
         if (_isCurrent)

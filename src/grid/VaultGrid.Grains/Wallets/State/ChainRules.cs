@@ -2,7 +2,9 @@ namespace VaultGrid.Grains.Wallets;
 
 internal static class ChainRules
 {
-    /// <summary>Changes an account's chain rule and raises its revision, so that the ledger records the change.</summary>
+    /// <summary>
+    /// Changes how an account treats external transactions, and raises its revision, so that the ledger records the change.
+    /// </summary>
     public static WalletAccount Change(WalletAccount account, Func<ChainRule, ChainRule> change)
     {
         var rule = change(account.ChainRule ?? new());

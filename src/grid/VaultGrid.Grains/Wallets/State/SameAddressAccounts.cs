@@ -11,7 +11,7 @@ internal sealed class SameAddressAccounts(IWalletStore store, AccountState state
 
     public bool Exist => _siblings.Count > 0;
 
-    /// <summary>The signed, unfinished payments of the sibling accounts.</summary>
+    /// <summary>The signed, unfinished payments of the other accounts with this address.</summary>
     public IEnumerable<Payment> Signed =>
         _siblings.SelectMany(sibling => sibling.UnderWay).Where(payment => payment.LastSigned() is not null);
 
@@ -22,12 +22,12 @@ internal sealed class SameAddressAccounts(IWalletStore store, AccountState state
         account is { Key: not null } or { FinalBlock: not null } or { FinalNonces: > 0 }
         || underWay.Any(payment => payment.LastSigned() is not null);
 
-    /// <summary>Rereads the sibling accounts from the database.</summary>
+    /// <summary>Rereads the other accounts with this address from the database.</summary>
     public Task RefreshAsync() => _reading.RunAsync(ReadAsync, Freshness.StartedAfterNow);
 
     /// <summary>
-    /// The siblings' payments whose nonces or coins this account must not use: those of the same callers, and all if both accounts have
-    /// proved the key. Merely claiming an address thus neither blocks nor reveals others' payments.
+    /// The payments of other accounts with this address whose nonces or coins this account must not use: those of the same callers, and all
+    /// if both accounts have proved the key. Merely claiming an address thus neither blocks nor reveals others' payments.
     /// </summary>
     public IEnumerable<Payment> Holding(string? caller)
     {
@@ -42,7 +42,7 @@ internal sealed class SameAddressAccounts(IWalletStore store, AccountState state
         );
     }
 
-    /// <summary>Refuses a submitted transaction if a sibling account has that transaction or its nonce.</summary>
+    /// <summary>Refuses a submitted transaction if another account with this address has that transaction or its nonce.</summary>
     public async Task<Refusal?> AdmitAsync(Payment payment, string hash)
     {
         await RefreshAsync();
@@ -71,7 +71,7 @@ internal sealed class SameAddressAccounts(IWalletStore store, AccountState state
         );
     }
 
-    /// <summary>Records a transaction as this account's. Returns false if a sibling account has claimed it.</summary>
+    /// <summary>Records a transaction as this account's. Returns false if another account with this address has claimed it.</summary>
     public async Task<bool> ClaimAsync(Payment payment, string hash)
     {
         // Payments that ended before transactions were recorded by hash are only in their account's history.
@@ -109,7 +109,8 @@ internal sealed class SameAddressAccounts(IWalletStore store, AccountState state
     private sealed record Sibling(WalletAccount Account, IReadOnlyList<Payment> UnderWay);
 
     /// <summary>
-    /// True if a sibling has this payment's nonce. Called after the nonce is stored, so at least one of two racing accounts notices.
+    /// True if another account with this address has this payment's nonce. Called after the nonce is stored, so at least one of two racing
+    /// accounts notices.
     /// </summary>
     public async Task<bool> HaveNonceOfAsync(Payment payment)
     {

@@ -75,7 +75,8 @@ internal sealed class AccountReplay(
         if (stored is not null)
             await CloseObsoleteRequestAsync(stored, cancellationToken);
 
-        // Payouts that share a transaction end together, so a batch with an outdated order of this id is dropped as a whole.
+        // Payouts that share a transaction end together, so a whole batch is dropped if the legacy journal has another order under one
+        // payout's id.
         if (stored?.Batch?.Carrier is { } carrier && !stored.IsOrderOf(decisive))
             await state.ChangeAsync(carrier, current => current.Without(current.Versions[0], "its ids were freed", freesId: true));
         var asset = assets.UnitOrContractOf(decisive.Terms!.Contract);

@@ -52,7 +52,8 @@ internal sealed class ReplayCommits(IWalletStore store, IChainAccount onChain, A
             if (stored?.IsOrderOf(decisive) is true)
                 return (true, state.ChangeOf([state.Transition(stored, stored.After(lines), isRecovery: true)]));
 
-            // The payment's sequence number must not be below a journal line's, or that line would seem to be of a later order.
+            // The payment's sequence number must not be below one in the legacy journal, whose record would then seem to be of a later
+            // order.
             var before = Math.Max(state.Account.Payments, lines.Max(line => line.Number) - 1);
             var restored = build(state.Account with { Payments = before }).After(lines);
             return (true, state.ChangeOf([CommitRules.Stamped(restored, time)]));

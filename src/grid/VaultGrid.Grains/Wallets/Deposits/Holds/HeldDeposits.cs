@@ -4,7 +4,8 @@ using VaultGrid.Crypto.Ethereum;
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>
-/// The deposits that screening holds at an address, final or not. A Bitcoin account's main address stands for all its own.
+/// The deposits that screening holds at an address, final or not. A Bitcoin account's main address stands for all of the account's
+/// addresses.
 /// </summary>
 /// <param name="Sums">The held amounts, by account, asset and kind of hold.</param>
 /// <param name="Version">Rises whenever a deposit joins or leaves the sums.</param>

@@ -3,7 +3,8 @@ using Orleans.Storage;
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>
-/// An account's legacy journal: lines in the enclaves' audit logs, as 0.4.0 wrote them. Used until most holders support ledgers.
+/// An account's legacy journal: lines in the enclaves' audit logs, as 0.4.0 wrote them. Used until most of the account's nodes support
+/// ledgers.
 /// </summary>
 internal sealed class AccountJournal(
     IGrainFactory grains,
@@ -16,7 +17,7 @@ internal sealed class AccountJournal(
 {
     private bool _hasAccountLine;
 
-    /// <summary>Applies the journal lines that the account has not read yet.</summary>
+    /// <summary>Applies the legacy journal's lines that the account has not read yet.</summary>
     public async Task<Refusal?> ReplayAsync(LedgerReplica replica, bool acceptsLoss)
     {
         if ((await grains.Ledgers().IndexJournalAsync(CancellationToken.None)).Refusal is { } indexFailure)
@@ -26,7 +27,7 @@ internal sealed class AccountJournal(
         return await ReadAsync(replica, lines => applier.ApplyAsync(lines, replica, acceptsLoss));
     }
 
-    /// <summary>True once the index has every node's lines.</summary>
+    /// <summary>True once every node's legacy journal is indexed in the database.</summary>
     public async Task<bool> IsFullyIndexedAsync()
     {
         foreach (var cluster in await ClustersAsync())
@@ -38,7 +39,7 @@ internal sealed class AccountJournal(
         return true;
     }
 
-    /// <summary>Passes the account's unread journal lines to a callback page by page, and advances the read position.</summary>
+    /// <summary>Passes the account's unread legacy journal lines to a callback page by page, and advances the read position.</summary>
     public async Task<Refusal?> ReadAsync(LedgerReplica replica, Func<List<WalletNote>, Task<Refusal?>> apply)
     {
         var name = JournalIndex.NameOf(row.Account.Name);
@@ -57,7 +58,7 @@ internal sealed class AccountJournal(
         return null;
     }
 
-    /// <summary>Writes entries as journal lines. Returns null once at least one node has stored them.</summary>
+    /// <summary>Writes entries to the legacy journal. Returns null once at least one node has stored them.</summary>
     public async Task<Refusal?> WriteAsync(ImmutableArray<NodeId> nodes, List<WalletNote> entries)
     {
         if (nodes.IsEmpty)

@@ -5,7 +5,9 @@ internal static class JournalPayments
 {
     private const string Forgotten = "taken from the enclaves' logs after the database went back";
 
-    /// <summary>The journal line for a payment's drop, or else for a signed transaction: the newest, unless a hash is given.</summary>
+    /// <summary>
+    /// The legacy journal's line for a payment's drop, or else for a signed transaction: the newest, unless a hash is given.
+    /// </summary>
     public static PaymentNote ToNote(this Payment payment, string? hash = null)
     {
         var sent =
@@ -44,18 +46,20 @@ internal static class JournalPayments
             _ => false,
         };
 
-    /// <summary>True if the id has ended differently than the line says, or another order with that id was signed.</summary>
+    /// <summary>True if the id has ended differently than the legacy journal says, or another order with that id was signed.</summary>
     public static bool ConflictsWith(this Payment stored, PaymentNote line) =>
         !stored.FreesId && !stored.Knows(line) && (stored.HasEnded() || (stored.LastSigned() is not null && !stored.IsOrderOf(line)));
 
-    /// <summary>The journal line that decides an id's state: the one with the gravest fate, and then the latest order.</summary>
+    /// <summary>
+    /// The legacy journal line that decides a payment id's state: the highest <see cref="PaymentFate"/>, then the latest order.
+    /// </summary>
     public static PaymentNote Decisive(IEnumerable<PaymentNote> lines) => lines.MaxBy(line => (line.Fate, line.Number))!;
 
-    /// <summary>True if the line is about this order, and not about another order that used the same id.</summary>
+    /// <summary>True if the legacy journal's line is about this order, and not about another order that used the same id.</summary>
     public static bool IsOrderOf(this Payment payment, PaymentNote line) =>
         (payment.Number, payment.Order) == (line.Number, line.Terms!.Order) && (payment.GivesWay || payment.Nonce == line.Terms.Nonce);
 
-    /// <summary>Rebuilds a lost payment from its journal line, which has no purpose, caller or batch.</summary>
+    /// <summary>Rebuilds a lost payment from its legacy journal line, which has no purpose, caller or batch.</summary>
     public static Payment ToPayment(this PaymentNote line, WalletAccount account, AssetUnit asset, AssetUnit coin) =>
         new()
         {
@@ -76,7 +80,9 @@ internal static class JournalPayments
             Ordered = line.Time,
         };
 
-    /// <summary>Applies journal lines to a payment. Lines hold no signed bytes, so the payment can be tracked but not sent again.</summary>
+    /// <summary>
+    /// Applies legacy journal lines to a payment. Lines hold no signed bytes, so the payment can be tracked but not sent again.
+    /// </summary>
     public static Payment After(this Payment payment, IReadOnlyList<PaymentNote> lines)
     {
         var fate = Decisive(lines).Fate;

@@ -137,7 +137,7 @@ internal sealed class PaymentDropper(
     // A rejection outranks a cancellation: it hides whether an earlier attempt lost a signature, so no caller may free the id.
     private static bool WasSignedOrRejected(RequestReport report) => report.State == RequestState.Done || report.IsRejected();
 
-    // Other obstacles to a drop pass by themselves. This one needs a person, so the payment must show it.
+    // An external transaction that may have paid the order needs an operator, so the payment shows it. Other obstacles are temporary.
     private Task<Payment> RecordIfPossiblyPaidAsync(Payment payment, PaymentVersion version, Refusal refusal) =>
         refusal.Reason?.Kind == ReasonKind.PossiblyPaid ? results.RecordWaitAsync(payment, version, refusal) : Task.FromResult(payment);
 

@@ -171,7 +171,7 @@ internal sealed class PaymentTracker(
     // If nodes offer a spent coin again, an equal order yields the very same Bitcoin transaction, which pays only the earlier one.
     private async Task<Payment?> FindEarlierWithSameHashAsync(Payment payment, PaymentReceipt receipt)
     {
-        // Payouts restored from the journal have no transaction bytes, and may rightly share the hash of their batch.
+        // Payouts restored from the legacy journal have no transaction bytes, and may rightly share the hash of their batch.
         if (payment.Nonce is not null || payment.Receipt is not null || payment.Versions[0].Transaction.IsEmpty)
             return null;
         var mayHaveEnded = receipt.BlockNumber <= state.Account.FinalBlock?.Number;

@@ -47,7 +47,7 @@ internal sealed class TrackingSchedule
             _last.Remove(id);
     }
 
-    // The hindrance is compared too: one such as an outage of the nodes is cleared only by another lookup.
+    // The payment's reason to wait is compared too: one such as an outage of the nodes is cleared only by another lookup.
     private static Standing StandingOf(Payment payment) =>
         new(payment.State, payment.LastSigned()?.Hash, payment.Receipt is null ? payment.Hindrance : null);
 
