@@ -16,7 +16,7 @@ public readonly record struct RefusalReasonSurrogate(
     [property: Id(10)] long? Nonce
 );
 
-/// <summary>Carries <see cref="RefusalReason"/>, which knows no grain engine.</summary>
+/// <summary>Serialises <see cref="RefusalReason"/> for Orleans, which the core does not reference.</summary>
 [RegisterConverter]
 public sealed class RefusalReasonConverter : IConverter<RefusalReason, RefusalReasonSurrogate>
 {

@@ -13,7 +13,7 @@ public readonly record struct TotalShortageSurrogate(
     [property: Id(7)] string? Note
 );
 
-/// <summary>Carries <see cref="TotalShortage"/>, which knows no grain engine.</summary>
+/// <summary>Serialises <see cref="TotalShortage"/> for Orleans, which the core does not reference.</summary>
 [RegisterConverter]
 public sealed class TotalShortageConverter : IConverter<TotalShortage, TotalShortageSurrogate>
 {
