@@ -168,7 +168,7 @@ internal sealed partial class WalletAccountGrain(AccountServices services, Walle
             if ((await OpenAsync(cancellationToken)).Is(out var account, out var chainFailure))
                 chainFailure = await account.Poller.PollAsync(cancellationToken);
             if (chainFailure is not null && chainFailure.Code != _lastChainFailure)
-                LogBlind(logger, Name, chainFailure.Detail);
+                LogChainUnavailable(logger, Name, chainFailure.Detail);
             _lastChainFailure = chainFailure?.Code;
         }
         catch (SiloUnavailableException)
@@ -202,7 +202,7 @@ internal sealed partial class WalletAccountGrain(AccountServices services, Walle
         Level = LogLevel.Warning,
         Message = "The payments of account {Account} wait for their blockchain nodes: {Why}"
     )]
-    private static partial void LogBlind(ILogger logger, string account, string why);
+    private static partial void LogChainUnavailable(ILogger logger, string account, string why);
 
     [LoggerMessage(
         EventId = 7102,

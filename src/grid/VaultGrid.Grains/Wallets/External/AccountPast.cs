@@ -13,7 +13,7 @@ internal sealed class AccountPast(IGrainFactory grains, AccountState state, ILed
         state.ChangeAccountAsync(account => ChainRules.Change(account, change));
 
     /// <summary>Marks an account from release 0.4.0 as used elsewhere if it has external transactions, so that it keeps paying.</summary>
-    public Task TakeOverAsync(bool hasExternal) =>
+    public Task MigrateLegacyAccountAsync(bool hasExternal) =>
         state.ChangeAccountAsync(account => ChainRules.Change(account, _ => account.ChainRule ?? new() { UsedElsewhere = hasExternal }));
 
     /// <summary>

@@ -11,7 +11,7 @@ internal static class ReplayRules
         (payment with { Versions = [], LostEnds = [] }).RecoveredAsSent(payment.Nonce, payment.Versions.Where(one => one.Hash == hash));
 
     /// <summary>True for a dropped payment whose entry is not committed yet, so that callers must not hear of the drop.</summary>
-    public static bool IsUntold(this WalletAccount account, Payment payment) =>
+    public static bool IsDropUnpublished(this WalletAccount account, Payment payment) =>
         payment.State == PaymentState.Dropped && account.Untold.Contains(new(payment.Id, payment.Number));
 
     /// <summary>

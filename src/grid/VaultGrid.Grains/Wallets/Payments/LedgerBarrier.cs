@@ -55,7 +55,7 @@ internal sealed class LedgerBarrier(AccountState state, ILedger ledger, PayoutEn
 
             if (state.Generation != generation && (saysUnpaid || shown.Any(payment => payment.IsDroppedOrder())))
                 continue;
-            return shown.Any(state.Account.IsUntold) ? publishFailure ?? LedgerRefusals.Stale : outcome;
+            return shown.Any(state.Account.IsDropUnpublished) ? publishFailure ?? LedgerRefusals.Stale : outcome;
         }
 
         return LedgerRefusals.Stale;

@@ -50,7 +50,7 @@ internal sealed partial class PaymentSending(
     }
 
     /// <summary>Appends to the ledger a transaction that was mined before the wallet sent it, as when its signer sent it.</summary>
-    public Task<Refusal?> LogMinedAsync(Payment payment, string hash) =>
+    public Task<Refusal?> AppendMinedToLedgerAsync(Payment payment, string hash) =>
         AppendToLedgerAsync(payment.State == PaymentState.AwaitsNode ? [payment] : [], _ => hash);
 
     private static string HashOf(Payment payment) => payment.LastSigned()!.Hash!;

@@ -74,7 +74,7 @@ internal sealed class UtxoExternalFinder(
         if (unknown.Count > 0 && await past.RecallAsync() is { } unrecalled)
             return unrecalled;
         unknown = await UnknownAsync(unknown);
-        await past.TakeOverAsync(hasExternal: unknown.Count > 0);
+        await past.MigrateLegacyAccountAsync(hasExternal: unknown.Count > 0);
         if (state.Account.ChainRule!.UsedElsewhere)
             return null;
 

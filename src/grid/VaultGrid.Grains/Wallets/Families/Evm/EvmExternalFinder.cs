@@ -68,7 +68,7 @@ internal sealed class EvmExternalFinder(
             return unrecalled;
         var known = await book.KnownAsync(Unexplained());
         await state.ChangeAccountAsync(stored => stored.Examining(known));
-        await past.TakeOverAsync(hasExternal: !Unexplained().IsEmpty);
+        await past.MigrateLegacyAccountAsync(hasExternal: !Unexplained().IsEmpty);
         await past.ChangeRuleAsync(rule => rule with { OpenedAt = rule.OpenedAt ?? count });
         if (state.Account.ChainRule!.UsedElsewhere || Due().IsEmpty)
             return null;

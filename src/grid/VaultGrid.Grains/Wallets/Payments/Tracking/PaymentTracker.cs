@@ -153,7 +153,7 @@ internal sealed class PaymentTracker(
                 continue;
             if (sighting is Sighting.InBlock mined)
             {
-                var ledgerFailure = await sending.LogMinedAsync(payment, mined.Receipt.Hash);
+                var ledgerFailure = await sending.AppendMinedToLedgerAsync(payment, mined.Receipt.Hash);
                 if (ledgerFailure is not null)
                     continue;
             }
