@@ -11,7 +11,7 @@ public sealed partial class SentenceTests
     [Fact]
     public void Only_the_reader_of_older_peers_and_stored_rows_searches_a_sentence() =>
         Assert.Equal(
-            ["src/core/VaultGrid.Crypto/Outcomes/Reasons/SentenceReader.cs"],
+            ["src/core/VaultGrid.Crypto/Outcomes/Reasons/ErrorMessageParser.cs"],
             TrackedFiles
                 .Matching("src/*.cs", "src/*.js", "src/*.ts", "samples/*.cs")
                 .Where(file => Searching().IsMatch(File.ReadAllText(Repository.PathOf(file))))

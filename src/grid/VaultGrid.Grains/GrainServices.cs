@@ -118,8 +118,8 @@ public static class GrainServices
         services.AddSingleton<JournalIndex>();
         services.AddSingleton<CaseLookup>();
         services.AddSingleton<VerdictIntake>();
-        services.AddSingleton<WalletRequests>();
-        services.AddSingleton<CheckSequence>();
+        services.AddSingleton<WalletSigningRequests>();
+        services.AddSingleton<PaymentCheckFactory>();
         services.AddSingleton<AccountStores>();
         services.AddSingleton<KeyViews>();
         services.AddSingleton<AccountServices>();

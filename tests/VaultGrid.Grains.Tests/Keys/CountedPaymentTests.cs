@@ -61,7 +61,7 @@ public sealed class CountedPaymentTests
         Assert.Contains("waiting doesn't help", told.Refusal?.Detail, StringComparison.Ordinal);
         Assert.EndsWith("do not permit this now", untold.Refusal?.Detail, StringComparison.Ordinal);
         var stored = (await site.As("client/blind").GetRequestAsync(tooMuch.Id, VaultSite.Cancellation)).Value;
-        Assert.Null(SentenceReader.ReadTotal(stored.Refusal?.Detail));
+        Assert.Null(ErrorMessageParser.ParseExceededLimit(stored.Refusal?.Detail));
         Assert.Empty((await site.As("client/blind").ListKeyLimitsAsync(new() { Key = key }, VaultSite.Cancellation)).Value.Items);
         var listed = (await site.As("client/desk").ListKeyLimitsAsync(new() { Key = key }, VaultSite.Cancellation)).Value.Items;
         Assert.InRange(Assert.Single(Assert.Single(listed).Totals).Percent, 75, 82);

@@ -117,7 +117,7 @@ public sealed class ReasonTests
         var outage = new Refusal(RefusalCode.GridUnavailable, Quote) { Reason = ReasonKind.Outage };
         Assert.Equal(ReasonKind.Outage, Refused.Of(outage).ToRefusal().Reason?.Kind);
         Assert.Equal(ReasonKind.Other, Unsigned.WaitingFor(new(RefusalCode.ChainRefused, Quote)).WaitReason()?.Kind);
-        Assert.Null(SentenceReader.ReadTotal(Quote));
+        Assert.Null(ErrorMessageParser.ParseExceededLimit(Quote));
     }
 
     [Fact]
@@ -131,6 +131,6 @@ public sealed class ReasonTests
         var full = LimitAdvice.Add(new(RefusalCode.PolicyRules, "no"), total, DateTimeOffset.UnixEpoch);
         var tooLate = LimitAdvice.ForExpiry(full, DateTimeOffset.UnixEpoch);
         Assert.Equal((Remedies.Person, total), (tooLate.Reason!.Remedy, tooLate.Reason.Total));
-        Assert.Equal(tooLate.Reason, SentenceReader.ReadPayment(tooLate.Detail));
+        Assert.Equal(tooLate.Reason, ErrorMessageParser.ParseWaitReason(tooLate.Detail));
     }
 }

@@ -244,6 +244,6 @@ public sealed class PaymentFaultTests(WalletSite site) : WalletTests(site)
             Site.UnlistedMoves
         );
         var chain = silo.Service<WalletChains>().Find("local").Value;
-        return new ActiveAccount(silo.Service<AccountServices>(), (FamilyLink)chain, state);
+        return new ActiveAccount(silo.Service<AccountServices>(), (BlockchainAdapter)chain, state);
     }
 }

@@ -63,13 +63,13 @@ public sealed class SharedCommitTests
             async (_, ledger, twin) =>
             {
                 await ledger.RefreshAsync();
-                Assert.Null(await ledger.FindOrderedAsync("a"));
+                Assert.Null(await ledger.FindByOrderIdAsync("a"));
                 Assert.Null((await AddAsync(twin, "a")).Refusal);
                 await ledger.RefreshAsync();
                 Assert.Equal(1, (await AddAsync(ledger, "a")).Value.Number);
 
                 var first = AddAsync(ledger, "b");
-                Assert.Null(await ledger.FindOrderedAsync("b"));
+                Assert.Null(await ledger.FindByOrderIdAsync("b"));
                 var added = await Task.WhenAll(first, AddAsync(ledger, "b"), AddAsync(ledger, "c"), AddAsync(ledger, "C"));
 
                 Assert.Equal([2, 2, 3], added[..3].Select(payment => payment.Value.Number));

@@ -56,7 +56,7 @@ internal static class Causes
         Endings
             .Where(row => row.Words.Any(words => sentence.Contains(words, StringComparison.Ordinal)))
             .Select(row => row.Cause)
-            .FirstOrDefault(Of(SentenceReader.ReadPayment(sentence)));
+            .FirstOrDefault(Of(ErrorMessageParser.ParseWaitReason(sentence)));
 
     private static Cause Of(RefusalReason? reason) =>
         reason?.Kind switch

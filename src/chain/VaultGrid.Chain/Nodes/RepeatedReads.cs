@@ -6,7 +6,9 @@ namespace VaultGrid.Chain;
 /// </summary>
 public static class RepeatedReads
 {
-    /// <summary>The first value that is read twice. A failed read ends the attempt with its refusal.</summary>
+    /// <summary>
+    /// Repeats a blockchain read until two answers agree, and returns that value. A failed read ends the attempt with its refusal.
+    /// </summary>
     /// <param name="read">Reads a value that can't change, such as a balance at a given block.</param>
     /// <param name="maxReads">The number of different values after which it gives up.</param>
     /// <param name="dispute">The refusal for that case.</param>
@@ -24,7 +26,9 @@ public static class RepeatedReads
         return dispute;
     }
 
-    /// <summary>Reads a second time unless the first answer is the expected one, so that no single answer causes a rejection.</summary>
+    /// <summary>
+    /// Asks the blockchain nodes a second time unless the first answer is the expected one, so that no single answer causes a rejection.
+    /// </summary>
     /// <returns>The one or two answers, in order. Only the last can be the expected one.</returns>
     public static async Task<IReadOnlyList<Outcome<T>>> TwiceUnlessExpectedAsync<T>(Func<Task<Outcome<T>>> read, Func<T, bool> isExpected)
         where T : notnull
@@ -45,7 +49,10 @@ public static class RepeatedReads
         return second.Then<ulong>(other => Math.Min(height, other));
     }
 
-    /// <summary>The median of three estimates; the third is read only if the first two differ. A failed read ranks as zero.</summary>
+    /// <summary>
+    /// The median of three estimates from the blockchain nodes; the third is read only if the first two differ. A failed read ranks as
+    /// zero.
+    /// </summary>
     public static async Task<Outcome<T>> MedianOfThreeAsync<T>(Func<Task<Outcome<T>>> read, Func<T, ulong> rank)
         where T : notnull
     {

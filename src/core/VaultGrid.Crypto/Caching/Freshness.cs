@@ -4,8 +4,8 @@ namespace VaultGrid.Crypto;
 public readonly struct Freshness
 {
     /// <summary>
-    /// The result reflects every change made before the caller asked. Callers that arrive during a call wait for its end, and share the
-    /// next call.
+    /// A shared call's result reflects every change made before the caller asked. Callers that arrive during a call wait for its end, and
+    /// share the next call.
     /// </summary>
     public static Freshness StartedAfterNow => new() { Rule = FreshnessRule.StartedAfterNow };
 
@@ -52,7 +52,7 @@ public readonly struct Freshness
         };
 }
 
-// The strictest rule is first, so that it is the default.
+// The strictest freshness rule is listed first, so that it is the enum's default value.
 internal enum FreshnessRule
 {
     StartedAfterNow,

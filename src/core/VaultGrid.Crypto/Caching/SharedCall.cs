@@ -3,7 +3,9 @@ namespace VaultGrid.Crypto;
 /// <summary>Coalesces concurrent calls into one ("single flight"). Each caller states its <see cref="Freshness"/>. Thread-safe.</summary>
 public sealed class SharedCall<T> : SharedCallBase<Task<T>>
 {
-    /// <summary>Like the other overload, but a finished call is reused only if it returned a result that passes a test.</summary>
+    /// <summary>
+    /// Coalesces concurrent calls into one, and reuses a finished call only if its result satisfies the caller's predicate.
+    /// </summary>
     public Task<T> RunAsync(Func<Task<T>> call, Freshness freshness, Func<T, bool> reuseIf) =>
         JoinOrStart(call, freshness, finished => finished.IsCompletedSuccessfully && reuseIf(finished.Result));
 

@@ -6,12 +6,12 @@ namespace VaultGrid;
 public sealed record Refusal(RefusalCode Code, string Detail)
 {
     /// <summary>
-    /// Why, as data: the reason that was stated, or else the one that <see cref="SentenceReader"/> finds in code and sentence. Null where
-    /// the code says all, as for malformed input.
+    /// Why, as data: the reason that was stated, or else the one that <see cref="ErrorMessageParser"/> finds in code and sentence. Null
+    /// where the code says all, as for malformed input.
     /// </summary>
     public RefusalReason? Reason
     {
-        get => field ?? SentenceReader.ReadRefusal(Code, Detail);
+        get => field ?? ErrorMessageParser.ParseRefusalReason(Code, Detail);
         init;
     }
 

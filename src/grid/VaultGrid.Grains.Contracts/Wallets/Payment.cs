@@ -203,10 +203,10 @@ public sealed record Payment
             return ReasonKind.InProgress;
 
         // A passing hindrance must not hide that a person has to act.
-        var reason = Reason ?? SentenceReader.ReadPayment(Detail);
+        var reason = Reason ?? ErrorMessageParser.ParseWaitReason(Detail);
         if (reason is { Remedy: Remedies.Person or Remedies.Nothing })
             return reason;
-        return HindranceReason ?? SentenceReader.ReadPayment(Hindrance) ?? reason;
+        return HindranceReason ?? ErrorMessageParser.ParseWaitReason(Hindrance) ?? reason;
     }
 
     /// <summary>True where its caller is to sign it, and must wait for screening first.</summary>

@@ -199,7 +199,7 @@ internal sealed partial class WalletBridgeGrain(BridgeAdmission admission, IWall
                 var row = listed.Exists(payment => payment.IsDroppedOrder())
                     ? await store.FindAccountAsync(account, cancellationToken)
                     : null;
-                return row is null ? page : page with { Items = page.Items.RemoveAll(row.IsDropUnpublished) };
+                return row is null ? page : page with { Items = page.Items.RemoveAll(row.IsDropEventPending) };
             },
             cancellationToken
         );

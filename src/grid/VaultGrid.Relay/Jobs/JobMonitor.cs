@@ -16,17 +16,22 @@ public sealed class JobMonitor
         var meter = meters.Create("VaultGrid.Jobs");
         meter.CreateObservableGauge(
             "vaultgrid.job.success.age",
-            () => Measure(job => job.SinceSuccess),
+            () => MeasureTimeSinceSuccess(job => job.SinceSuccess),
             "s",
             "The time since a background job last succeeded, or else since the process started it."
         );
-        meter.CreateObservableGauge("vaultgrid.job.interval", () => Measure(job => job.Interval), "s", "The delay between a job's runs.");
+        meter.CreateObservableGauge(
+            "vaultgrid.job.interval",
+            () => MeasureTimeSinceSuccess(job => job.Interval),
+            "s",
+            "The delay between a job's runs."
+        );
     }
 
     /// <summary>Adds a job to the metrics. Its loop passes every run through the returned object.</summary>
     public JobHealth Track(string name, TimeSpan interval) => _jobs[name] = new JobHealth(name, interval, _time, _logger);
 
     // The label is "name", because Prometheus sets "job" to the scrape job.
-    private IEnumerable<Measurement<double>> Measure(Func<JobHealth, TimeSpan> duration) =>
+    private IEnumerable<Measurement<double>> MeasureTimeSinceSuccess(Func<JobHealth, TimeSpan> duration) =>
         _jobs.Select(job => new Measurement<double>(duration(job.Value).TotalSeconds, [new("name", job.Key)]));
 }

@@ -12,6 +12,9 @@ public sealed record PeriodicJob(string Name, TimeSpan Interval, Func<Cancellati
     /// <summary>The delay after a failed run, if that is shorter than the interval.</summary>
     public TimeSpan RetryDelay { get; init; } = Interval;
 
-    /// <summary>Asked after each successful run. True makes <see cref="RetryDelay"/> apply although the run threw nothing.</summary>
+    /// <summary>
+    /// Tells after each successful run whether the job should run again soon. True makes <see cref="RetryDelay"/> apply although the run
+    /// threw nothing.
+    /// </summary>
     public Func<bool> NeedsRetry { get; init; } = () => false;
 }

@@ -11,6 +11,6 @@ internal sealed class SitePings(OtherSites sites, SiteWatch watch, IOptions<Grid
     public IEnumerable<PeriodicJob> Jobs =>
         sites.All.Select(site => new PeriodicJob($"site-ping/{site.Name}", IntervalOf(site), stopping => watch.CheckAsync(site, stopping)));
 
-    // A site without an address is behind an air-gap channel, where every call is expensive.
+    // A site without a network address has its own ping interval: it is behind an air gap, where every call is expensive.
     private TimeSpan IntervalOf(OtherSite site) => site.Address is null ? options.Value.Sites.CheckEvery : options.Value.CheckEvery;
 }

@@ -6,7 +6,7 @@ namespace VaultGrid.Silo.Wallets;
 /// <summary>Counts the reconciliations that found a difference or are overdue. A silo without chains reports zeros.</summary>
 internal sealed class ReconciliationInstruments
 {
-    // A reconciliation waits for finality, and six blocks of Bitcoin seldom take even three hours.
+    // When a balance reconciliation counts as overdue. It waits for finality, and six Bitcoin blocks seldom take even three hours.
     private static readonly TimeSpan Overdue = TimeSpan.FromHours(6);
 
     private volatile IReadOnlyList<Reconciliation> _open = [];
@@ -26,5 +26,5 @@ internal sealed class ReconciliationInstruments
         );
     }
 
-    public void OnListed(IReadOnlyList<Reconciliation> open) => _open = open;
+    public void SetOpenReconciliations(IReadOnlyList<Reconciliation> open) => _open = open;
 }

@@ -21,7 +21,7 @@ internal sealed class ReconciliationSchedule(
     private async Task WakeAllAsync(CancellationToken cancellationToken)
     {
         var open = await store.ListOpenAsync(cancellationToken);
-        instruments.OnListed(open);
+        instruments.SetOpenReconciliations(open);
         var wakeups = open.Where(one => one.Finished is null).Select(one => (one.Account, Due: DateTimeOffset.MinValue)).ToList();
 
         // Reconciliation periods count from midnight in UTC, so all silos agree on them.

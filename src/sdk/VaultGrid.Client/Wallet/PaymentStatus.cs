@@ -123,7 +123,7 @@ public sealed record PaymentStatus
 
     /// <summary>For a preview: the refusal that a short total would give the payment now; null if no total is short.</summary>
     public Refusal? ExpectedRefusal() =>
-        LimitAdvice.Restate("the key's rules do not permit this now", Reason ?? SentenceReader.ReadTotal(Detail));
+        LimitAdvice.Restate("the key's rules do not permit this now", Reason ?? ErrorMessageParser.ParseExceededLimit(Detail));
 }
 
 /// <summary>Tokens that left the account or came to it, by their contract's events.</summary>

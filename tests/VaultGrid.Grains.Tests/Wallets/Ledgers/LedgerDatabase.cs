@@ -46,7 +46,7 @@ internal sealed class LedgerDatabase : ILogHost
     /// <summary>Marks the log as applied up to a committed entry, saves that, and returns the log.</summary>
     public async Task<List<NotePlace>> ApplyAsync(NotePlace committed)
     {
-        var path = await Log.Tree.PathAsync(NotePlace.Start, committed);
+        var path = await Log.Tree.PathFromCommonAncestorAsync(NotePlace.Start, committed);
         Log.Replica.MarkApplied(committed);
         await SaveAsync(Log.Replica);
         return await path.Pages.SelectMany(page => page).Select(entry => entry.Place).ToListAsync();

@@ -35,7 +35,7 @@ public sealed class LedgerQuorumTests
             Assert.Equal(hasMajority, Succeeds(world, database.Log.ReadAsync));
             Assert.Equal(hasMajority, Succeeds(world, () => database.Log.AppendAsync([Entry])));
             database.Restart();
-            Assert.Equal(hasMajority, Succeeds(world, database.Log.LeadAsync));
+            Assert.Equal(hasMajority, Succeeds(world, database.Log.BecomeLeaderAsync));
         }
     }
 
@@ -46,8 +46,8 @@ public sealed class LedgerQuorumTests
         foreach (var away in Subsets(holders + 2))
         {
             var (world, database) = Bootstrap(holders);
-            world.Run(() => database.Log.SyncAsync(successors));
-            var wanted = Reconfiguration.Target(successors, database.Log.Replica.State.Files, []);
+            world.Run(() => database.Log.CatchUpFollowersAsync(successors));
+            var wanted = JointConsensus.TargetConfiguration(successors, database.Log.Replica.State.Files, []);
             database.CutOff = away;
             var tip = database.Log.Replica.State.Tip;
             var hasOld = world.Holders.Except(away).Count() >= majority;
@@ -63,7 +63,7 @@ public sealed class LedgerQuorumTests
     {
         var (world, former) = Bootstrap(holders);
         var later = new LedgerDatabase(world) { CutOff = [.. world.Holders.Skip(majority)] };
-        Assert.True(Succeeds(world, later.Log.LeadAsync));
+        Assert.True(Succeeds(world, later.Log.BecomeLeaderAsync));
         var lengths = Lengths();
 
         world.Run(async () => Assert.Equal(LedgerRefusals.Stale, (await former.Log.AppendAsync([Entry])).Refusal));

@@ -55,10 +55,10 @@ public sealed class LedgerRulesTests
         var (old, announced, wanted) = (ConfigurationOf(1, 2, 3), ConfigurationOf(1, 2, 4), ConfigurationOf(1, 2, 3, 4));
         var relabelled = new Roster(old.Seats.SetItem(0, new(Node(1), Label + 1)));
 
-        Assert.Equal([old, wanted], Reconfiguration.NextStep([old], wanted)?.ToList());
-        Assert.Equal([old, relabelled], Reconfiguration.NextStep([old], relabelled)?.ToList());
-        Assert.Equal([announced], Reconfiguration.NextStep([old, announced], wanted)?.ToList());
-        Assert.Null(Reconfiguration.NextStep([old], ConfigurationOf(1, 2, 3)));
+        Assert.Equal([old, wanted], JointConsensus.NextStep([old], wanted)?.ToList());
+        Assert.Equal([old, relabelled], JointConsensus.NextStep([old], relabelled)?.ToList());
+        Assert.Equal([announced], JointConsensus.NextStep([old, announced], wanted)?.ToList());
+        Assert.Null(JointConsensus.NextStep([old], ConfigurationOf(1, 2, 3)));
     }
 
     [Fact]
@@ -66,12 +66,12 @@ public sealed class LedgerRulesTests
     {
         var old = ConfigurationOf(1, 2, 3);
 
-        Assert.True(Reconfiguration.IsPremature([old], WithVacancy(1, 2)));
-        Assert.True(Reconfiguration.IsPremature([old], WithVacancy(1, 2, 3)));
-        Assert.False(Reconfiguration.IsPremature([old], WithVacancy(1, 4)));
-        Assert.False(Reconfiguration.IsPremature([old], ConfigurationOf(3, 2, 1)));
-        Assert.False(Reconfiguration.IsPremature([ConfigurationOf(1, 2, 3, 4)], WithVacancy(1, 2)));
-        Assert.False(Reconfiguration.IsPremature([old, WithVacancy(1, 2)], WithVacancy(1, 2)));
+        Assert.True(JointConsensus.AddsOnlyNonVoters([old], WithVacancy(1, 2)));
+        Assert.True(JointConsensus.AddsOnlyNonVoters([old], WithVacancy(1, 2, 3)));
+        Assert.False(JointConsensus.AddsOnlyNonVoters([old], WithVacancy(1, 4)));
+        Assert.False(JointConsensus.AddsOnlyNonVoters([old], ConfigurationOf(3, 2, 1)));
+        Assert.False(JointConsensus.AddsOnlyNonVoters([ConfigurationOf(1, 2, 3, 4)], WithVacancy(1, 2)));
+        Assert.False(JointConsensus.AddsOnlyNonVoters([old, WithVacancy(1, 2)], WithVacancy(1, 2)));
 
         static Roster WithVacancy(params int[] voters) => new(ConfigurationOf(voters).Seats.Add(new(Node(9), Label: 0)));
     }
@@ -81,7 +81,7 @@ public sealed class LedgerRulesTests
     {
         var announced = new Roster([new(Node(2), Label: 20)]);
 
-        var next = Reconfiguration.Target(
+        var next = JointConsensus.TargetConfiguration(
             [Node(1), Node(2), Node(3), Node(4)],
             [FileOf(1) with { Label = 10 }],
             [ConfigurationOf(1, 2, 3), announced]
@@ -95,8 +95,8 @@ public sealed class LedgerRulesTests
     {
         ImmutableArray<NodeId> holders = [.. Enumerable.Range(1, size).Select(Node)];
 
-        Assert.Equal(isBelieved, LedgerSeals.IsExempt(Node(1), holders));
-        Assert.False(LedgerSeals.IsExempt(Node(size + 1), holders));
+        Assert.Equal(isBelieved, LedgerMacs.IsMacOptionalForNode(Node(1), holders));
+        Assert.False(LedgerMacs.IsMacOptionalForNode(Node(size + 1), holders));
     }
 
     [Fact]

@@ -34,13 +34,13 @@ public sealed class LyingHolderTests
         for (var heard = 1; heard <= 3; heard++)
         {
             database.CutOff = [.. _world.Holders[heard..]];
-            _world.Run(() => database.Log.SyncAsync(_world.Holders));
+            _world.Run(() => database.Log.CatchUpFollowersAsync(_world.Holders));
         }
 
         Assert.Equal((_committed, _committed.Term), (database.Log.Replica.State.Tip, database.Log.Replica.State.Term));
         _world.Run(async () =>
         {
-            var path = await database.Log.Tree.PathAsync(NotePlace.Start, (await database.Log.LeadAsync()).Value);
+            var path = await database.Log.Tree.PathFromCommonAncestorAsync(NotePlace.Start, (await database.Log.BecomeLeaderAsync()).Value);
             var taken = await path.Pages.SelectMany(page => page).ToListAsync();
             Assert.Equal(entries.Select(entry => entry.Bytes.ToArray()), taken.SkipLast(1).Select(entry => entry.Bytes.ToArray()));
             Assert.Null((await database.Log.AppendAsync([Entry])).Refusal);
@@ -57,7 +57,7 @@ public sealed class LyingHolderTests
         _world.Run(async () =>
             Assert.Contains("node 1/1 shows", (await _database.Log.ReadAsync()).Refusal?.Detail, StringComparison.Ordinal)
         );
-        _world.Run(_database.Log.TrustUnverifiedAsync);
+        _world.Run(_database.Log.AcceptLogsWithoutMacsAsync);
         Assert.Equal(_committed, _database.Log.Replica.State.Tip);
     }
 
@@ -76,11 +76,11 @@ public sealed class LyingHolderTests
         foreach (var lost in _world.Holders[1..])
             _world.Files[lost].Clear();
         var empty = new LedgerDatabase(_world);
-        _world.Run(() => empty.Log.DiscoverAsync(_world.Holders));
+        _world.Run(() => empty.Log.FindExistingLogAsync(_world.Holders));
         Assert.False(empty.Log.Exists);
         Assert.NotNull(empty.Log.UnverifiedFile);
 
-        _world.Run(empty.Log.TrustUnverifiedAsync);
+        _world.Run(empty.Log.AcceptLogsWithoutMacsAsync);
         _world.Run(() => empty.Log.BootstrapAsync(_world.Holders));
 
         var next = new LedgerDatabase(_world) { CutOff = [_world.Holders[2]] };
@@ -97,7 +97,12 @@ public sealed class LyingHolderTests
     }
 
     private List<LedgerRecord> EntriesOf(NodeId node) =>
-        [.. _world.Files[node].Select(one => LedgerSeals.Peek(one.Record)!).Where(record => record.Kind == LedgerRecordKind.Entry)];
+        [
+            .. _world
+                .Files[node]
+                .Select(one => LedgerMacs.ParseWithoutVerifying(one.Record)!)
+                .Where(record => record.Kind == LedgerRecordKind.Entry),
+        ];
 
     private void Tell(string lie)
     {
@@ -106,22 +111,22 @@ public sealed class LyingHolderTests
         switch (lie)
         {
             case "note":
-                Forge(LedgerRecord.Of(_committed with { Number = _committed.Number + 1 }, other, LedgerDatabase.Serializer));
+                Forge(LedgerRecord.Create(_committed with { Number = _committed.Number + 1 }, other, LedgerDatabase.Serializer));
                 break;
             case "pages":
                 for (var later = 1; later <= 6; later++)
-                    Forge(LedgerRecord.Of(_committed with { Number = _committed.Number + later }, other, LedgerDatabase.Serializer));
+                    Forge(LedgerRecord.Create(_committed with { Number = _committed.Number + later }, other, LedgerDatabase.Serializer));
                 break;
             case "term":
                 var founding = EntriesOf(_liar)[0].ToEntry(LedgerDatabase.Serializer);
-                Forge(LedgerRecord.Of(new(_committed.Term + 1, 1), founding, LedgerDatabase.Serializer));
+                Forge(LedgerRecord.Create(new(_committed.Term + 1, 1), founding, LedgerDatabase.Serializer));
                 break;
             case "claim":
-                Forge(LedgerRecord.Claim(long.MaxValue));
+                Forge(LedgerRecord.ForVote(long.MaxValue));
                 break;
             case "rewrite":
                 file.RemoveAt(file.Count - 1);
-                Forge(LedgerRecord.Of(_committed, other, LedgerDatabase.Serializer));
+                Forge(LedgerRecord.Create(_committed, other, LedgerDatabase.Serializer));
                 break;
             default:
                 file.RemoveAt(file.Count - 2);
@@ -141,8 +146,8 @@ public sealed class LyingHolderTests
             Length = length,
             Hash = hash,
         };
-        var seals = new LedgerSeals(new(new()));
-        var shares = _world.Holders.Select(node => LedgerRecord.Of(seals.ShareFor(node)));
-        file.AddRange(seals.Seal(end, [.. shares, record]).Select(one => (one.Stored, one.End)));
+        var seals = new LedgerMacs(new(new()));
+        var shares = _world.Holders.Select(node => LedgerRecord.Create(seals.KeyShareFor(node)));
+        file.AddRange(seals.AddMacs(end, [.. shares, record]).Select(one => (one.Stored, one.End)));
     }
 }

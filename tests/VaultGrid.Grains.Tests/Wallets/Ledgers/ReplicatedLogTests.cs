@@ -91,7 +91,7 @@ public sealed class ReplicatedLogTests
         }
 
         later.CutOff = [];
-        world.Run(() => later.Log.SyncAsync(holders));
+        world.Run(() => later.Log.CatchUpFollowersAsync(holders));
         later.Restart();
 
         Assert.Equal(earlier.Log.Replica.State.Taken, Assert.Single(later.Log.Replica.State.Strays));
@@ -136,15 +136,15 @@ public sealed class ReplicatedLogTests
     }
 
     private static async Task<Outcome<NotePlace>> WriteAsync(ReplicatedLog log) =>
-        (await log.LeadAsync()).Refusal is { } refusal ? refusal : await log.AppendAsync([Entry]);
+        (await log.BecomeLeaderAsync()).Refusal is { } refusal ? refusal : await log.AppendAsync([Entry]);
 
     private static async Task<Outcome<NotePlace>> ReconfigureAsync(ReplicatedLog log, ImmutableArray<NodeId> nodes)
     {
         if (!(await WriteAsync(log)).Is(out var committed, out var refusal))
             return refusal;
-        var files = (await log.SyncAsync(nodes)).FindAll(file => file.Label != 0);
+        var files = (await log.CatchUpFollowersAsync(nodes)).FindAll(file => file.Label != 0);
         return Quorum.IsMajority(files.Count, nodes.Length)
-            ? await log.ReconfigureAsync(Reconfiguration.Target(nodes, files, []))
+            ? await log.ReconfigureAsync(JointConsensus.TargetConfiguration(nodes, files, []))
             : committed;
     }
 

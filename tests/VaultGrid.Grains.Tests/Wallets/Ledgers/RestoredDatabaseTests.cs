@@ -350,7 +350,7 @@ public sealed class RestoredDatabaseTests(WalletSite site) : IClassFixture<Walle
         await account.PayAsync(account.Order("paid"), Final);
         var backup = await site.Site.BackUpDatabaseAsync();
         var store = site.Site.Service<IWalletStore>();
-        var paid = (await store.FindPaymentAsync(account.Name, "paid", Cancellation))!.ToNote();
+        var paid = (await store.FindPaymentAsync(account.Name, "paid", Cancellation))!.ToJournalLine();
         var refunded = paid with { Id = "late", Number = 2, Fate = PaymentFate.Dropped, Hash = null };
         StoredNote[] lines = [Indexed(refunded, 1), Indexed(paid with { Hash = "0xa" }, 2)];
         Assert.True(await store.AddJournalAsync(VaultSite.Cluster, JournalIndex.Closed, JournalIndex.Closed, lines));
@@ -366,7 +366,7 @@ public sealed class RestoredDatabaseTests(WalletSite site) : IClassFixture<Walle
 
         StoredNote Indexed(PaymentNote line, long number)
         {
-            var record = LedgerRecord.Of(new(VaultSite.Cluster.Number, number), line, site.Site.Service<IGrainStorageSerializer>());
+            var record = LedgerRecord.Create(new(VaultSite.Cluster.Number, number), line, site.Site.Service<IGrainStorageSerializer>());
             return new(JournalIndex.NameOf(account.Name), record.Place, record.Bytes);
         }
     }
@@ -386,7 +386,7 @@ public sealed class RestoredDatabaseTests(WalletSite site) : IClassFixture<Walle
         var hash = Hash256.Sha256("replacement"u8).ToString();
         var replaced = reopened with { Versions = [final.Versions[0] with { Hash = hash }] };
         var loss = new EndsNote { Account = account.Name, Payments = [reopened] };
-        var replacement = new PayoutNote { Account = account.Name, Payments = [replaced.AsSent(hash)] };
+        var replacement = new PayoutNote { Account = account.Name, Payments = [replaced.WithOnlySentTransaction(hash)] };
 
         await site.Site.Grains.Account(account.Name).TakeBackAsync([loss, replacement], Cancellation);
 

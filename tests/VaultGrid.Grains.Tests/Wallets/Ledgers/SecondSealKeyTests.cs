@@ -36,11 +36,11 @@ public sealed class SecondSealKeyTests
         LoseAllButFirst();
         var database = Bootstrap(Holders[1..]);
         database.CutOff = [];
-        _world.Run(() => database.Log.SyncAsync(Holders));
+        _world.Run(() => database.Log.CatchUpFollowersAsync(Holders));
         Assert.Empty(database.Log.Replica.State.Strays);
 
-        _world.Run(database.Log.TrustUnverifiedAsync);
-        _world.Run(() => database.Log.SyncAsync(Holders));
+        _world.Run(database.Log.AcceptLogsWithoutMacsAsync);
+        _world.Run(() => database.Log.CatchUpFollowersAsync(Holders));
 
         Assert.Equal(committed, Assert.Single(database.Log.Replica.State.Strays));
     }
@@ -54,7 +54,7 @@ public sealed class SecondSealKeyTests
         backup.Restart();
         _world.Run(() => backup.Log.ReadAsync());
 
-        _world.Run(backup.Log.TrustUnverifiedAsync);
+        _world.Run(backup.Log.AcceptLogsWithoutMacsAsync);
 
         AssertFinds(backup, committed);
     }
@@ -62,8 +62,8 @@ public sealed class SecondSealKeyTests
     private LedgerDatabase Bootstrap(ImmutableArray<NodeId> reached)
     {
         var database = new LedgerDatabase(_world) { CutOff = [.. Holders.Except(reached)] };
-        _world.Run(() => database.Log.DiscoverAsync(Holders));
-        _world.Run(database.Log.TrustUnverifiedAsync);
+        _world.Run(() => database.Log.FindExistingLogAsync(Holders));
+        _world.Run(database.Log.AcceptLogsWithoutMacsAsync);
         _world.Run(async () => await database.ApplyAsync((await database.Log.BootstrapAsync(reached)).Value));
         return database;
     }
@@ -71,7 +71,7 @@ public sealed class SecondSealKeyTests
     private NotePlace Write(LedgerDatabase database, int entries = 1)
     {
         var written = Enumerable.Repeat(new SeededNote { Account = "hot" }, entries);
-        _world.Run(database.Log.LeadAsync);
+        _world.Run(database.Log.BecomeLeaderAsync);
         _world.Run(async () => await database.ApplyAsync((await database.Log.AppendAsync(written)).Value));
         return database.Log.Replica.State.Taken;
     }

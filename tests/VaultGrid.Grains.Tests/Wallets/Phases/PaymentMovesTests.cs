@@ -86,9 +86,9 @@ public sealed class PaymentMovesTests
         {
             PaymentTrigger.Reopened => payment.HasEnded() && payment.Receipt is not null ? [payment.Reopened(payment.Changed)] : [],
             PaymentTrigger.Recovered => Enum.GetValues<PaymentFate>()
-                .Select(fate => In(PaymentPhase.Sent)[0].ToNote() with { Fate = fate, Hash = "0xf" })
-                .Where(note => !payment.Knows(note))
-                .Select(note => payment.After([note])),
+                .Select(fate => In(PaymentPhase.Sent)[0].ToJournalLine() with { Fate = fate, Hash = "0xf" })
+                .Where(note => !payment.IsLineAlreadyApplied(note))
+                .Select(note => payment.ApplyLines([note])),
             PaymentTrigger.Placed when !payment.GivesWay => [],
             PaymentTrigger.Signed or PaymentTrigger.Spent when payment.IsInquiry() => [],
             PaymentTrigger.Offered or PaymentTrigger.Mined when payment.LastSigned() is null => [],

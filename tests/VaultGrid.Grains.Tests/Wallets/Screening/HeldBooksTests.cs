@@ -187,7 +187,7 @@ public sealed class HeldBooksTests
     }
 
     private static async Task<string> HeldAsync(DepositStore store, string address) =>
-        (await store.HeldAtAsync(Chain, address, Cancellation)).Of(contract: null).ToString();
+        (await store.HeldAtAddressAsync(Chain, address, Cancellation)).HeldAmountOf(contract: null).ToString();
 
     private static async Task CommitAsync(DepositStore store, params Movement[] deposits)
     {

@@ -20,10 +20,10 @@ public sealed class HeldDepositsTests
 
         var held = new HeldDeposits(place.Sums, place.Version);
 
-        Assert.Equal<UInt256>(321, held.Of(contract: null));
-        Assert.Equal<UInt256>(320, held.Of(contract: null, returned: SampleDeposits.Of(1)));
-        Assert.Equal<UInt256>(321, held.Of(contract: null, returned: token));
-        Assert.Equal<UInt256>(5000, held.Of("0xgold"));
+        Assert.Equal<UInt256>(321, held.HeldAmountOf(contract: null));
+        Assert.Equal<UInt256>(320, held.HeldAmountOf(contract: null, returned: SampleDeposits.Of(1)));
+        Assert.Equal<UInt256>(321, held.HeldAmountOf(contract: null, returned: token));
+        Assert.Equal<UInt256>(5000, held.HeldAmountOf("0xgold"));
         Assert.Equal<UInt256>(300, held.Mingled);
     }
 }

@@ -3,7 +3,7 @@ namespace VaultGrid;
 /// <summary>Why a call is refused or a payment waits. Each kind has a row in <see cref="ReasonKinds"/>.</summary>
 public enum ReasonKind
 {
-    /// <summary>A part of the grid is down or busy.</summary>
+    /// <summary>A server that the call needs is down or busy.</summary>
     Outage,
 
     /// <summary>The blockchain nodes don't answer, or disagree.</summary>
@@ -12,13 +12,13 @@ public enum ReasonKind
     /// <summary>Another payment took the same nonce or coins at the same moment.</summary>
     Contention,
 
-    /// <summary>The account's ledger had entries that the silo had not read yet.</summary>
+    /// <summary>The account's replicated log had entries that this server had not read yet.</summary>
     LedgerOvertaken,
 
     /// <summary>The account is still being compared with its ledger, or restored from the ledger.</summary>
     LedgerCatchingUp,
 
-    /// <summary>Too few holders of the account's ledger answer. The account goes on when they are back.</summary>
+    /// <summary>Too few of the nodes that replicate the account's ledger answer. The account goes on when they are back.</summary>
     LedgerWithoutMajority,
 
     /// <summary>The database has forgotten the account, and an operator must open it again.</summary>
@@ -33,10 +33,10 @@ public enum ReasonKind
     /// <summary>The request needs more approvals.</summary>
     ApprovalsMissing,
 
-    /// <summary>The request is approved, and its permit demands a delay. Fact: <c>until</c>.</summary>
+    /// <summary>The request is approved, and the key's policy demands a delay before signing. Fact: <c>until</c>.</summary>
     Delay,
 
-    /// <summary>A screener has given no verdict yet. Fact: <c>screeners</c>.</summary>
+    /// <summary>A compliance screener has given no verdict yet. Fact: <c>screeners</c>.</summary>
     ScreeningPending,
 
     /// <summary>The key's deposits are screened, and the wallet can't tell yet which funds are cleared.</summary>
@@ -45,31 +45,33 @@ public enum ReasonKind
     /// <summary>The key or the client is frozen, until the key's quorum lifts the freeze.</summary>
     Frozen,
 
-    /// <summary>The key's rules don't permit this now. A caller who may not see the key also gets this for a full total.</summary>
+    /// <summary>
+    /// The key's rules don't permit this now. A caller who may not see the key also gets this for an exhausted spending limit.
+    /// </summary>
     NotPermitted,
 
-    /// <summary>A total of the rules has too little left in this period. Facts: <c>total</c>, <c>until</c>.</summary>
+    /// <summary>A spending limit of the key has too little left in this period. Facts: <c>total</c>, <c>until</c>.</summary>
     TotalExhausted,
 
-    /// <summary>A total can't cover the amount, however long the caller waits. Fact: <c>total</c>.</summary>
+    /// <summary>A spending limit can't cover the amount, however long the caller waits. Fact: <c>total</c>.</summary>
     TotalTooSmall,
 
-    /// <summary>The payment expires before a total has room again. Facts: <c>total</c>, <c>until</c>.</summary>
+    /// <summary>The payment expires before a spending limit has room again. Facts: <c>total</c>, <c>until</c>.</summary>
     TotalFreesTooLate,
 
     /// <summary>The transaction could spend deposits that are frozen or not cleared.</summary>
     FundsHeld,
 
-    /// <summary>The permit for the transaction has ended, so no approval helps.</summary>
+    /// <summary>The policy rule that allowed the transaction has expired, so no approval helps.</summary>
     PermitEnded,
 
     /// <summary>A screener or a reviewer refused the transaction.</summary>
     ScreeningRefused,
 
-    /// <summary>This client may not use the key by an own call.</summary>
+    /// <summary>The key's policy doesn't let this client use the key directly, on its own authority.</summary>
     OwnCallDenied,
 
-    /// <summary>The transaction is not the one that the payment waits for.</summary>
+    /// <summary>The submitted transaction is not the one that the payment waits for.</summary>
     TransactionMismatch,
 
     /// <summary>The account can't cover the amount and the fee.</summary>
@@ -84,7 +86,7 @@ public enum ReasonKind
     /// <summary>A payout of the batch can't be ordered or cancelled. Its id may be paid already. Fact: <c>payout</c>.</summary>
     PayoutRefused,
 
-    /// <summary>A node that the payment's request names as a keeper is down.</summary>
+    /// <summary>One of the nodes that must take part in signing this payment is down.</summary>
     KeeperUnavailable,
 
     /// <summary>The payment waits for its caller to repeat the order or bring the signature.</summary>
@@ -114,7 +116,7 @@ public enum ReasonKind
     /// <summary>Nothing holds the payment up on its way into a final block.</summary>
     InProgress,
 
-    /// <summary>The payment waits for something that has no name of its own. The sentence says what.</summary>
+    /// <summary>The payment waits for a reason that has no code of its own. The message text explains it.</summary>
     Other,
 
     /// <summary>The cluster belongs to another site, which the caller must ask.</summary>
@@ -135,15 +137,17 @@ public enum ReasonKind
     /// <summary>Several keys have the given name.</summary>
     AmbiguousKeyName,
 
-    /// <summary>The key file of a CA is not in the CA directory.</summary>
+    /// <summary>The private key file of a CA is not in the CA directory.</summary>
     CaKeyMissing,
 
     /// <summary>The administrators' policy doesn't descend from the pinned policy.</summary>
     AdminsNotPinned,
 
-    /// <summary>Too few holders gave a fresh statement of the key, as when the caller's clock is wrong.</summary>
+    /// <summary>
+    /// Too few of the nodes that hold the key gave a recent signed statement about it, as when the caller's clock is wrong.
+    /// </summary>
     TooFewStatements,
 
-    /// <summary>A screener's list is damaged, empty or too old.</summary>
+    /// <summary>A compliance screener's address list is damaged, empty or too old.</summary>
     SanctionsListUnfit,
 }

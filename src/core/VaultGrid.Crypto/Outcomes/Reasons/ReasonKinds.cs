@@ -2,19 +2,21 @@ using System.Collections.Frozen;
 
 namespace VaultGrid;
 
-/// <summary>The table of reasons: each one's stable name, and what ends it.</summary>
+/// <summary>
+/// The table of reasons for a refusal or a wait: each one's stable name, and its remedy (retry, wait, a person's action, or none).
+/// </summary>
 public static class ReasonKinds
 {
     private static readonly FrozenDictionary<string, ReasonKind> ByName = Enum.GetValues<ReasonKind>()
         .ToFrozenDictionary(Name, StringComparer.Ordinal);
 
-    /// <summary>The stable name, such as <c>total-exhausted</c>.</summary>
+    /// <summary>The refusal reason's stable name, such as <c>total-exhausted</c>.</summary>
     public static string Name(this ReasonKind kind) => RowOf(kind).Name;
 
-    /// <summary>What ends the reason: one of <see cref="Remedies"/>.</summary>
+    /// <summary>What it takes for the refused call to succeed: one of <see cref="Remedies"/>.</summary>
     public static string Remedy(this ReasonKind kind) => RowOf(kind).Remedy;
 
-    /// <summary>The reason of a refusal that says no more than its code; null for most codes.</summary>
+    /// <summary>The refusal reason that an error code implies by itself; null for most codes.</summary>
     public static ReasonKind? ImpliedBy(RefusalCode code) =>
         code switch
         {

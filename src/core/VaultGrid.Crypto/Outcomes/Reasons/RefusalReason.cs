@@ -8,18 +8,18 @@ namespace VaultGrid;
 [method: JsonConstructor]
 public sealed record RefusalReason(string Name, string Remedy)
 {
-    /// <summary>A reason with the name and the remedy from its row in <see cref="ReasonKinds"/>.</summary>
+    /// <summary>A refusal reason with the name and the remedy from its row in <see cref="ReasonKinds"/>.</summary>
     public RefusalReason(ReasonKind kind)
         : this(kind.Name(), kind.Remedy()) { }
 
-    /// <summary>The kind with this name; null for a name from a later release.</summary>
+    /// <summary>The enum value for this refusal reason's name; null for a name that a later release has added.</summary>
     [JsonIgnore]
     public ReasonKind? Kind => ReasonKinds.Find(Name);
 
-    /// <summary>When the delay ends, or the total has enough room.</summary>
+    /// <summary>When the policy's signing delay ends, or the spending limit allows the amount again.</summary>
     public DateTimeOffset? Until { get; init; }
 
-    /// <summary>The total that lacks room.</summary>
+    /// <summary>The spending limit that the amount would exceed.</summary>
     public TotalShortage? Total { get; init; }
 
     /// <summary>The screeners whose verdicts are awaited.</summary>
@@ -40,14 +40,14 @@ public sealed record RefusalReason(string Name, string Remedy)
     /// <summary>The code with which the caller's certificate was refused, such as <c>certificate.revoked</c>.</summary>
     public string? Cause { get; init; }
 
-    /// <summary>The refusal's sentence for callers who may not see the <see cref="Total"/>. REST answers don't carry it.</summary>
+    /// <summary>The error message without the spending limit's figures, for callers who may not see them. Not in REST responses.</summary>
     [JsonIgnore]
     public string? RedactedDetail { get; init; }
 
-    /// <summary>A reason without facts.</summary>
+    /// <summary>A refusal reason with only its name and remedy, and none of the optional details.</summary>
     public static implicit operator RefusalReason(ReasonKind kind) => new(kind);
 
-    /// <summary>Compares all that a REST answer carries, and the screeners by their names.</summary>
+    /// <summary>Compares two refusal reasons by the fields that REST responses carry, and their lists of screeners by content.</summary>
     public bool Equals(RefusalReason? other) =>
         other is not null
         && (Name, Remedy, Until, Total) == (other.Name, other.Remedy, other.Until, other.Total)

@@ -1,6 +1,6 @@
 namespace VaultGrid;
 
-/// <summary>What ends a <see cref="RefusalReason"/>. New reasons may appear, but these four values stay.</summary>
+/// <summary>What it takes for a refused call to succeed. New refusal reasons may appear, but these four values stay.</summary>
 public static class Remedies
 {
     /// <summary>Repeating the same call soon may succeed.</summary>

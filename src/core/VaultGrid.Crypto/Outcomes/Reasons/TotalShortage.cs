@@ -1,6 +1,6 @@
 namespace VaultGrid;
 
-/// <summary>A total of a key's rules that lacks room for an amount. Only for callers who may see the key.</summary>
+/// <summary>A key's spending limit ("total") that an amount would exceed. Only for callers who may see the key.</summary>
 /// <param name="Unit">The symbol of the asset or currency. The amounts are decimal numbers of whole units.</param>
 /// <param name="Needed">What the transaction takes of the total.</param>
 /// <param name="Available">What can be paid now.</param>

@@ -14,7 +14,9 @@ public static class LimitAdvice
         ArgumentNullException.ThrowIfNull(refusal);
         ArgumentNullException.ThrowIfNull(total);
         var kind = freeAt is null ? ReasonKind.TotalTooSmall : ReasonKind.TotalExhausted;
-        var redacted = refusal.Reason?.RedactedDetail ?? SentenceReader.ReadTotal(refusal.Detail)?.RedactedDetail ?? refusal.Detail;
+        var redacted = refusal.Reason?.RedactedDetail
+            ?? ErrorMessageParser.ParseExceededLimit(refusal.Detail)?.RedactedDetail
+            ?? refusal.Detail;
         return refusal with
         {
             Detail = Render(redacted, total, WayOut(total, freeAt)),

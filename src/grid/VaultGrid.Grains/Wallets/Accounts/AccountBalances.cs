@@ -6,14 +6,14 @@ namespace VaultGrid.Grains.Wallets;
 internal sealed class AccountBalances(
     ChainLink chain,
     IChainAccount onChain,
-    AccountTerms accountTerms,
+    AccountPolicyReader accountTerms,
     ReservedFunds reserved,
     HeldFunds held
 )
 {
     public async Task<Outcome<WalletPage<BalanceReport>>> ReadAsync(CancellationToken cancellationToken)
     {
-        // A deleted or unavailable key hides only the tokens that its policy names.
+        // If the key is deleted or unavailable, balances are still reported, except for custom tokens that its policy defines.
         var tokens = (await accountTerms.ReadAsync(cancellationToken)).Is(out var terms, out _) ? terms.Tokens : TokenBook.BuiltIn;
         var assets = chain.Assets(tokens);
         _ = await reserved.RefreshAsync();

@@ -6,7 +6,7 @@ internal sealed class AccountMaintenance(AccountState state, ILedger ledger, Led
     /// <summary>Null for a deposit address, which uses its parent account's ledger.</summary>
     public LedgerCoordinator? Coordinator => ledger as LedgerCoordinator;
 
-    public async Task<LedgerReport> ReportLedgerAsync(TimeSpan timeout)
+    public async Task<LedgerReport> GetLedgerStatusAsync(TimeSpan timeout)
     {
         await state.EnsureCurrentAsync();
         var catchingUp = Coordinator?.CatchUpAsync(timeout) ?? ledger.CatchUpAsync();
@@ -15,15 +15,17 @@ internal sealed class AccountMaintenance(AccountState state, ILedger ledger, Led
     }
 
     /// <summary>Brings the database and the ledger up to date with each other. Returns why that failed, or null.</summary>
-    public async Task<Refusal?> SyncAsync()
+    public async Task<Refusal?> SyncWithLedgerAsync()
     {
         if (await barrier.ReadMajorityAsync() is { } readFailure)
             return readFailure;
-        return await barrier.PublishDropsAsync();
+        return await barrier.PublishDroppedPaymentsAsync();
     }
 
-    /// <summary>Gives the account another key for the same address, or a master fingerprint, and records that in the ledger.</summary>
-    public async Task<Outcome<WalletAccount>> ReviseAsync(WalletAccount origin)
+    /// <summary>
+    /// Changes the account's key (for the same address) or its BIP-32 master fingerprint, and records that in the ledger.
+    /// </summary>
+    public async Task<Outcome<WalletAccount>> ChangeKeyAsync(WalletAccount origin)
     {
         // An account whose old key is gone can't read its ledger before it has the new key, so a failed read is ignored.
         _ = await barrier.ReadMajorityAsync();

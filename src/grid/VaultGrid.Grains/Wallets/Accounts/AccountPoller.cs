@@ -3,7 +3,7 @@ namespace VaultGrid.Grains.Wallets;
 /// <summary>The background work of an account: each poll resumes whatever is waiting or was interrupted.</summary>
 internal sealed class AccountPoller(ActiveAccount account, TimeProvider time)
 {
-    // A full poll also reads what seldom changes, such as the key's policy and screeners' verdicts.
+    // Every tenth poll of an account is a full one, which also reads what seldom changes, such as the key's policy and screeners' verdicts.
     private const int PollsPerFullPoll = 10;
 
     private long _polls;
@@ -56,17 +56,17 @@ internal sealed class AccountPoller(ActiveAccount account, TimeProvider time)
             await account.Verdicts.ApplyToWaitingAsync(cancellationToken);
         }
 
-        // A batch is retried once per poll, however many of its payouts were cleared meanwhile.
-        if (account.Verdicts.TakeHasNewVerdicts())
+        // Signing a batch is retried once per poll, however many of its payouts passed screening meanwhile.
+        if (account.Verdicts.ConsumeNewVerdictsFlag())
             account.BatchSigning.ResetBackoff();
         await account.Pipeline.SignAndSendDueAsync(cancellationToken);
         await account.BatchSigning.AdvanceAsync(cancellationToken);
-        _ = await account.Barrier.PublishDropsAsync();
+        _ = await account.Barrier.PublishDroppedPaymentsAsync();
         if (chainFailure is not null)
             return chainFailure;
 
         if (account.Tracker.HasReadChain)
-            await account.GapFiller.FillAsync(isFullPoll, cancellationToken);
+            await account.NonceGapFiller.FillAsync(isFullPoll, cancellationToken);
         await account.FeeBumper.BumpDueAsync(cancellationToken);
         if (IsReorgWatchOver(State.Account))
             await State.ChangeAccountAsync(row => IsReorgWatchOver(row) ? row with { WatchedUntil = null } : row);

@@ -10,9 +10,9 @@ internal sealed record AccountServices(
     AccountStores Stores,
     KeyViews Keys,
     LedgerFactory Ledgers,
-    WalletRequests Requests,
+    WalletSigningRequests Requests,
     ScreeningDesk Screenings,
-    CheckSequence Checks,
+    PaymentCheckFactory Checks,
     TimeProvider Time
 );
 

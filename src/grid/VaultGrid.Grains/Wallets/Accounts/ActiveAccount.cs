@@ -5,7 +5,7 @@ namespace VaultGrid.Grains.Wallets;
 /// <summary>Wires the components of one account together, from the bottom up. Only the turns of one grain activation use them.</summary>
 internal sealed class ActiveAccount
 {
-    public ActiveAccount(AccountServices services, FamilyLink chain, AccountState state)
+    public ActiveAccount(AccountServices services, BlockchainAdapter chain, AccountState state)
     {
         var (grains, stores, keys, ledgers, requests, screenings, checkOrder, time) = services;
         Chain = chain;
@@ -13,23 +13,23 @@ internal sealed class ActiveAccount
 
         // The replicated ledger. Its replay needs components that append to the ledger, so the callback is bound late.
         var entries = new PayoutEntries(stores.Wallet);
-        Ledger = state.Account.Parent is null ? ledgers.For(state, chain, ReplayAsync) : new ParentLedger(grains, state);
+        Ledger = state.Account.Parent is null ? ledgers.Create(state, chain, ReplayLedgerAsync) : new ParentAccountLedger(grains, state);
         Barrier = new LedgerBarrier(state, Ledger, entries);
         Maintenance = new AccountMaintenance(state, Ledger, Barrier);
 
-        // Building transactions.
+        // The components that build unsigned transactions.
         var held = new HeldFunds(chain, state, stores.Deposits);
         var onChain = chain.OpenAccount(state, held);
-        var terms = new AccountTerms(grains, keys.Authorities, chain, state, time);
-        var gapOffers = new GapOffers(onChain, state);
-        var writer = new PaymentWriter(grains, keys.Totals, chain, onChain, state, terms, held, gapOffers, time);
+        var terms = new AccountPolicyReader(grains, keys.Authorities, chain, state, time);
+        var gapOffers = new NonceGapPreapprovals(onChain, state);
+        var writer = new PaymentBuilder(grains, keys.Totals, chain, onChain, state, terms, held, gapOffers, time);
 
         // The checks that can make a payment wait.
         var screening = new PaymentScreening(screenings, onChain, state, terms, time);
         var external = new ExternalTransactions(stores.External, stores.Wallet, stores.Deposits, state);
-        var finder = onChain.OpenFinder(external, new AccountPast(grains, state, Ledger));
-        var externalCheck = new ExternalTransactionCheck(onChain, finder, external, state, chain.PollInterval, time);
-        var checks = checkOrder.For(state, onChain, externalCheck, screening);
+        var finder = onChain.OpenFinder(external, new AccountHistoryCheck(grains, state, Ledger));
+        var externalCheck = new DoublePaymentCheck(onChain, finder, external, state, chain.PollInterval, time);
+        var checks = checkOrder.Create(state, onChain, externalCheck, screening);
 
         // Signing, broadcasting and tracking.
         var locks = new RequestLocks();
@@ -40,36 +40,36 @@ internal sealed class ActiveAccount
         var finality = new FinalityCheck(chain, state, time);
         Sending = new PaymentSending(Ledger, entries, onChain, state, chain.PollInterval, time);
         Pipeline = new PaymentPipeline(state, signing, Sending);
-        Signatures = new CallerSignatures(onChain, state, checks, results, Pipeline);
+        Signatures = new CallerSignedTransactions(onChain, state, checks, results, Pipeline);
         Tracker = new PaymentTracker(chain, onChain, state, finality, dropper, Sending, terms);
 
-        // Getting waiting payments moving.
-        Replacer = new PaymentReplacer(onChain, state, new ReplacementWriter(chain, onChain, terms, time), dropper, Pipeline);
+        // The components that unblock waiting payments: fee bumps, nonce gap fillers, policy changes and screening verdicts.
+        Replacer = new PaymentReplacer(onChain, state, new FeeReplacementBuilder(chain, onChain, terms, time), dropper, Pipeline);
         FeeBumper = new FeeBumper(chain, onChain, state, Replacer);
-        var fillerWriter = new FillerWriter(chain, onChain, state, terms, writer);
-        GapFiller = new GapFiller(onChain, state, terms, fillerWriter, nonces, dropper, Pipeline, time);
-        Policy = new PolicyWatch(state, terms, dropper, () => GapFiller.IsBackingOff, time);
-        Verdicts = new PaymentVerdicts(state, terms, screening, nonces, gapOffers, dropper, Barrier, time);
+        var fillerWriter = new NonceGapFillerBuilder(chain, onChain, state, terms, writer);
+        NonceGapFiller = new NonceGapFiller(onChain, state, terms, fillerWriter, nonces, dropper, Pipeline, time);
+        Policy = new PolicyWatch(state, terms, dropper, () => NonceGapFiller.IsBackingOff, time);
+        Verdicts = new PaymentScreeningVerdicts(state, terms, screening, nonces, gapOffers, dropper, Barrier, time);
         Poller = new AccountPoller(this, time);
 
-        // Balances and single orders.
+        // The components that report balances and take orders for single payments.
         var reserved = new ReservedFunds(chain, state, finality, time);
         Balances = new AccountBalances(chain, onChain, terms, reserved, held);
         Intake = new OrderIntake(onChain, state, reserved, writer, checks, screening, nonces);
-        Desk = new AccountDesk(state, writer, Intake, Policy, Verdicts, Pipeline);
+        Desk = new PaymentCommands(state, writer, Intake, Policy, Verdicts, Pipeline);
 
-        // Batches of payouts.
+        // The components that build, store and sign batches of payouts.
         var batches = new StoredBatches(stores.Wallet, state);
         var batchWriter = new BatchWriter(grains, keys.Members, chain, onChain, state, terms, held, gapOffers, writer);
         BatchSigning = new BatchSigning(requests, state, batches, checks, signing, Sending, time);
         BatchIntake = new BatchIntake(state, batches, reserved, writer, batchWriter, checks, screening, nonces);
-        Batches = new BatchDesk(state, batches, BatchIntake, BatchSigning, Policy, Verdicts, Pipeline, Replacer);
+        Batches = new PayoutBatchCommands(state, batches, BatchIntake, BatchSigning, Policy, Verdicts, Pipeline, Replacer);
 
         // Recovering payments from the chain and from the ledger.
-        var adopted = new AdoptedPaymentWriter(chain, state, terms, finder, dropper, time);
-        var adoption = new PaymentAdoption(onChain, state, Ledger, entries, external, finder, adopted);
-        External = new ExternalTransactionDesk(chain, state, Ledger, terms, external, finder, externalCheck, adoption, NewIssuer);
-        var commits = new ReplayCommits(stores.Wallet, onChain, state, time);
+        var adopted = new ExternalPaymentImporter(chain, state, terms, finder, dropper, time);
+        var adoption = new ExternalTransactionResolver(onChain, state, Ledger, entries, external, finder, adopted);
+        External = new ExternalTransactionCommands(chain, state, Ledger, terms, external, finder, externalCheck, adoption, NewIssuer);
+        var commits = new LedgerRestorer(stores.Wallet, onChain, state, time);
         Replay = new AccountReplay(chain, state, terms, commits, dropper, BatchSigning, external, externalCheck);
 
         AddressIssuer NewIssuer() => new(grains, stores.Deposits, stores.Wallet, chain, state.Account);
@@ -89,7 +89,7 @@ internal sealed class ActiveAccount
 
     public PaymentPipeline Pipeline { get; }
 
-    public CallerSignatures Signatures { get; }
+    public CallerSignedTransactions Signatures { get; }
 
     public PaymentTracker Tracker { get; }
 
@@ -97,11 +97,11 @@ internal sealed class ActiveAccount
 
     public FeeBumper FeeBumper { get; }
 
-    public GapFiller GapFiller { get; }
+    public NonceGapFiller NonceGapFiller { get; }
 
     public PolicyWatch Policy { get; }
 
-    public PaymentVerdicts Verdicts { get; }
+    public PaymentScreeningVerdicts Verdicts { get; }
 
     public AccountPoller Poller { get; }
 
@@ -109,18 +109,20 @@ internal sealed class ActiveAccount
 
     public OrderIntake Intake { get; }
 
-    public AccountDesk Desk { get; }
+    public PaymentCommands Desk { get; }
 
     public BatchSigning BatchSigning { get; }
 
     public BatchIntake BatchIntake { get; }
 
-    public BatchDesk Batches { get; }
+    public PayoutBatchCommands Batches { get; }
 
-    public ExternalTransactionDesk External { get; }
+    public ExternalTransactionCommands External { get; }
 
     public AccountReplay Replay { get; }
 
-    private Task<Outcome<RecoveredAccountReport>> ReplayAsync(ImmutableArray<WalletNote> entries, CancellationToken cancellationToken) =>
-        Replay.ReplayAsync(entries, cancellationToken);
+    private Task<Outcome<RecoveredAccountReport>> ReplayLedgerAsync(
+        ImmutableArray<WalletNote> entries,
+        CancellationToken cancellationToken
+    ) => Replay.ApplyLedgerEntriesAsync(entries, cancellationToken);
 }

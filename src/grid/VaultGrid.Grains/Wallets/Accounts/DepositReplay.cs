@@ -10,7 +10,7 @@ internal sealed class DepositReplay(IGrainFactory grains, IWalletStore store, ID
 
     private string Name => row.Account.Name;
 
-    // Made for each use, since a replay may move the account to another key.
+    // The issuer of deposit addresses is not cached, since a ledger replay may move the account to another key.
     private AddressIssuer Issuer => new(grains, deposits, store, chain, row.Account);
 
     public async IAsyncEnumerable<AddressNote> ListAddressesAsync()
@@ -24,7 +24,7 @@ internal sealed class DepositReplay(IGrainFactory grains, IWalletStore store, ID
         }
     }
 
-    public async Task<IEnumerable<FreezeNote>> ListFreezesAsync()
+    public async Task<IEnumerable<FreezeNote>> ListFrozenDepositsAsync()
     {
         var frozen = await deposits.ListScreenedAsync(Name, ScreeningState.Frozen, null, long.MaxValue, int.MaxValue, Never);
         return frozen.Select(deposit => new FreezeNote { Account = Name, Deposit = deposit });
@@ -33,28 +33,28 @@ internal sealed class DepositReplay(IGrainFactory grains, IWalletStore store, ID
     public async Task<IEnumerable<AddressNote>> FindAddressesAsync(IEnumerable<string> references) =>
         (await deposits.FindIssuedAsync(Name, references, Never)).Select(AddressIssuer.NoteOf);
 
-    public Task MarkAddressesLoggedAsync(IReadOnlyList<AddressNote> entries) => Issuer.MarkNotedAsync(entries, Never);
+    public Task MarkAddressesInLedgerAsync(IReadOnlyList<AddressNote> entries) => Issuer.MarkNotedAsync(entries, Never);
 
     public Task<ulong?> FirstUnwatchedBlockAsync(IReadOnlyList<AddressNote> entries) => Issuer.FirstUnwatchedBlockAsync(entries, Never);
 
-    public Task<List<AddressNote>> MissingAddressesAsync(IReadOnlyList<AddressNote> entries) => Issuer.MissingAsync(entries, Never);
+    public Task<List<AddressNote>> FindLostAddressesAsync(IReadOnlyList<AddressNote> entries) => Issuer.MissingAsync(entries, Never);
 
     public Task<Outcome<int>> RestoreAddressesAsync(IReadOnlyList<AddressNote> missing) => Issuer.RecoverAsync(missing, Never);
 
     public Task<Refusal?> ReopenSweepAccountAsync(uint index) => Issuer.RecoverPayerAsync(index, Never);
 
-    public Task<List<Movement>> MissingFreezesAsync(IEnumerable<WalletNote> entries) => deposits.ForgottenFreezesAsync(entries);
+    public Task<List<Movement>> FindLostFreezesAsync(IEnumerable<WalletNote> entries) => deposits.ForgottenFreezesAsync(entries);
 
     public Task<Refusal?> RestoreFreezesAsync(List<Movement> missing) => grains.RestoreFreezesAsync(deposits, missing);
 
-    public Task RewritePathsAsync() => new MovedAddresses(deposits, store, chain, row.Account).RewriteAsync();
+    public Task UpdateDerivationPathsAsync() => new MovedAddresses(deposits, store, chain, row.Account).RewriteAsync();
 
     public async Task<Refusal?> RescanAsync(ulong block)
     {
         if (await deposits.FindWatchAsync(chain.Id, Never) is not { } watch)
             return null;
 
-        // A new rescan replaces the account's running one, so it must also cover the blocks which that one has not reached.
+        // A new rescan for deposits replaces the account's running one, so it must also cover the blocks which that one has not reached.
         var first = Math.Min(block, watch.RescanOf(Name)?.Next ?? watch.Tip.Number);
         var started = await grains.GetGrain<IChainWatcherGrain>(chain.Id).WatchAsync(row.Account, first, Never);
         return started.Refusal?.ToRefusal();

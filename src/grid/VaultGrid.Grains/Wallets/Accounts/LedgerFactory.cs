@@ -12,13 +12,13 @@ internal sealed class LedgerFactory(
     TimeProvider time
 )
 {
-    public LedgerCoordinator For(AccountState row, ChainLink chain, EntryApplier.ReplayPayments replayPayments)
+    public LedgerCoordinator Create(AccountState row, ChainLink chain, LedgerEntryApplier.ReplayPayments replayPayments)
     {
         var host = new LogHost(grains, store, holders, row);
         var depositReplay = new DepositReplay(grains, store, deposits, chain, row);
-        var applier = new EntryApplier(grains, depositReplay, row, replayPayments, time);
-        var journal = new AccountJournal(grains, store, row, applier, serializer, time);
-        var validator = new EntryValidator(store, depositReplay, row);
+        var applier = new LedgerEntryApplier(grains, depositReplay, row, replayPayments, time);
+        var journal = new LegacyJournal(grains, store, row, applier, serializer, time);
+        var validator = new LedgerEntryValidator(store, depositReplay, row);
         var replay = new LedgerReplay(row, applier, validator, journal, new LedgerSeed(store, depositReplay));
         return new LedgerCoordinator(row, replica => new(host, replica, serializer, time), holders, replay, validator, journal, time);
     }

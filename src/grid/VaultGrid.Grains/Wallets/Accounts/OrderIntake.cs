@@ -7,7 +7,7 @@ internal sealed class OrderIntake(
     IChainAccount onChain,
     AccountState state,
     ReservedFunds reserved,
-    PaymentWriter writer,
+    PaymentBuilder writer,
     PaymentChecks checks,
     PaymentScreening screening,
     NonceAllocator nonces
@@ -16,13 +16,15 @@ internal sealed class OrderIntake(
     public async Task<Outcome<Payment>> PreviewAsync(OrderPayment order, CancellationToken cancellationToken)
     {
         _ = await reserved.RefreshAsync();
-        var prepared = await writer.PrepareAsync(order with { CallerSigns = true }, cancellationToken);
+        var prepared = await writer.ValidateAndDraftAsync(order with { CallerSigns = true }, cancellationToken);
         if (!prepared.Then(build => build()).Is(out var payment, out var refusal))
             return refusal;
 
-        // An exhausted spending limit only adds advice, since the order would be accepted. A repeated order may be counted already.
+        // In a preview, an exhausted spending limit is only a warning. A repeated order skips the check, as the limit may count it already.
         var isRepeated = await state.FindAsync(order.Id) is { FreesId: false };
-        var shortage = isRepeated ? null : await writer.CheckTotalsAsync([payment], order.CallerSigns, order.Caller, cancellationToken);
+        var shortage = isRepeated
+            ? null
+            : await writer.CheckSpendingLimitsAsync([payment], order.CallerSigns, order.Caller, cancellationToken);
         const string Preview = "a preview: nothing was ordered";
         return LimitAdvice.Restate(Preview, shortage?.Reason) is { } advice
             ? payment.WaitingFor(advice)
@@ -41,10 +43,10 @@ internal sealed class OrderIntake(
     {
         if (await reserved.RefreshAsync() is { } doubt)
             return doubt;
-        var prepared = await writer.PrepareAsync(order, cancellationToken);
+        var prepared = await writer.ValidateAndDraftAsync(order, cancellationToken);
         if (order.Sweep is null)
         {
-            if (await checks.BeforeOrderAsync(writer.TermsOf(order), prepared.Refusal) is { } held)
+            if (await checks.BeforeOrderAsync(writer.PayeeAndAmountOf(order), prepared.Refusal) is { } held)
                 return held;
         }
 

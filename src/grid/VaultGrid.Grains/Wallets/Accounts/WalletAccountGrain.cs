@@ -11,7 +11,7 @@ internal sealed partial class WalletAccountGrain(AccountServices services, Walle
     : Grain,
         IWalletAccountGrain
 {
-    // Kept short: while the chain's watcher waits for this report, a ledger replay can't register addresses with that watcher.
+    // A short timeout: the deposit watcher blocks while it waits for the ledger's status, and a ledger replay may need that watcher.
     private static readonly TimeSpan LedgerReportTimeout = TimeSpan.FromSeconds(2);
 
     private ActiveAccount? _account;
@@ -37,16 +37,16 @@ internal sealed partial class WalletAccountGrain(AccountServices services, Walle
         RunCaughtUpAsync(account => account.Replacer.ReplaceAsync(command, cancellationToken), cancellationToken);
 
     public Task<Answer<WalletAccount>> RepairAsync(CancellationToken cancellationToken) =>
-        RunCaughtUpAsync(account => account.Tracker.RepairAsync(cancellationToken), cancellationToken);
+        RunCaughtUpAsync(account => account.Tracker.RepairAfterReorgAsync(cancellationToken), cancellationToken);
 
     public Task<Answer<WalletPage<StrangerReport>>> ListStrangersAsync(string? after, int limit, CancellationToken cancellationToken) =>
         RunCaughtUpAsync(account => account.External.ListAsync(after, limit, cancellationToken), cancellationToken);
 
     public Task<Answer<WalletAccount>> AdoptAsync(Adopt command, string caller, CancellationToken cancellationToken) =>
-        RunCaughtUpAsync(account => account.External.AdoptAsync(command, caller, cancellationToken), cancellationToken);
+        RunCaughtUpAsync(account => account.External.AssignToOrderAsync(command, caller, cancellationToken), cancellationToken);
 
     public Task<Answer<WalletAccount>> SetUsedElsewhereAsync(bool isUsedElsewhere, CancellationToken cancellationToken) =>
-        RunCaughtUpAsync(account => account.External.SetUsedElsewhereAsync(isUsedElsewhere), cancellationToken);
+        RunCaughtUpAsync(account => account.External.SetKeyUsedElsewhereAsync(isUsedElsewhere), cancellationToken);
 
     public Task<Answer<BatchReport>> PreviewBatchAsync(OrderBatch order, CancellationToken cancellationToken) =>
         RunAsync(account => account.BatchIntake.PreviewAsync(order, cancellationToken), cancellationToken);
@@ -64,7 +64,7 @@ internal sealed partial class WalletAccountGrain(AccountServices services, Walle
         RunCaughtUpAsync(account => account.Batches.GetAsync(id), cancellationToken);
 
     public Task<Answer<WalletAccount>> ReviseAsync(WalletAccount origin, CancellationToken cancellationToken) =>
-        RunAsync(account => account.Maintenance.ReviseAsync(origin), cancellationToken);
+        RunAsync(account => account.Maintenance.ChangeKeyAsync(origin), cancellationToken);
 
     public Task<Answer<Nothing>> CatchUpAsync(CancellationToken cancellationToken) =>
         TryAsync(account => account.Barrier.CatchUpAsync(), cancellationToken);
@@ -75,17 +75,17 @@ internal sealed partial class WalletAccountGrain(AccountServices services, Walle
         return answer.Value ?? new(Name);
 
         static async Task<Outcome<LedgerReport>> ReportAsync(ActiveAccount account) =>
-            await account.Maintenance.ReportLedgerAsync(LedgerReportTimeout);
+            await account.Maintenance.GetLedgerStatusAsync(LedgerReportTimeout);
     }
 
     public Task<Answer<Nothing>> ConfirmAsync(CancellationToken cancellationToken) =>
-        TryAsync(account => account.Maintenance.SyncAsync(), cancellationToken);
+        TryAsync(account => account.Maintenance.SyncWithLedgerAsync(), cancellationToken);
 
     public Task<Answer<Nothing>> NoteAsync(ImmutableArray<WalletNote> notes, CancellationToken cancellationToken) =>
         TryAsync(account => account.Maintenance.Coordinator!.AppendAsync(notes), cancellationToken);
 
     public Task<Answer<RecoveredAccountReport>> TakeBackAsync(ImmutableArray<WalletNote> notes, CancellationToken cancellationToken) =>
-        RunAsync(account => account.Replay.ReplayAsync(notes, cancellationToken), cancellationToken);
+        RunAsync(account => account.Replay.ApplyLedgerEntriesAsync(notes, cancellationToken), cancellationToken);
 
     public Task<Answer<Nothing>> TendLedgerAsync(bool acceptsLacks, CancellationToken cancellationToken) =>
         TryAsync(account => account.Maintenance.Coordinator!.MaintainAsync(acceptsLacks), cancellationToken);
@@ -93,7 +93,7 @@ internal sealed partial class WalletAccountGrain(AccountServices services, Walle
     public async Task AcknowledgeRefillAsync(CancellationToken cancellationToken)
     {
         if ((await OpenAsync(cancellationToken)).Is(out var account, out _))
-            await account.Maintenance.Coordinator!.AcknowledgeAsync();
+            await account.Maintenance.Coordinator!.ClearRestoredCountAsync();
     }
 
     public Task WakeAsync(string? payment, CancellationToken cancellationToken) =>
@@ -157,7 +157,7 @@ internal sealed partial class WalletAccountGrain(AccountServices services, Walle
         var state = new AccountState(services.Stores.Wallet, row, services.Time, logger);
         await state.RefreshAsync();
         if (_account is not { Barrier.HasKeyChanged: false })
-            _account = new ActiveAccount(services, (FamilyLink)chain, state);
+            _account = new ActiveAccount(services, (BlockchainAdapter)chain, state);
         return _account;
     }
 

@@ -5,7 +5,7 @@ internal sealed class BatchIntake(
     AccountState state,
     StoredBatches batches,
     ReservedFunds reserved,
-    PaymentWriter writer,
+    PaymentBuilder writer,
     BatchWriter batchWriter,
     PaymentChecks checks,
     PaymentScreening screening,
@@ -18,9 +18,9 @@ internal sealed class BatchIntake(
         var prepared = await batchWriter.PrepareAsync(order, cancellationToken);
         if (!prepared.Then(build => build()).Is(out var built, out var refusal))
             return refusal;
-        if (await batches.CheckIdsAsync(built) is { } taken)
+        if (await batches.CheckPayoutIdsUnusedAsync(built) is { } taken)
             return taken;
-        if (await writer.CheckTotalsAsync(built.Payouts, callerSigns: false, order.Caller, cancellationToken) is { } exhausted)
+        if (await writer.CheckSpendingLimitsAsync(built.Payouts, callerSigns: false, order.Caller, cancellationToken) is { } exhausted)
             return exhausted;
         return Payouts.Report(built.Batch, built.Payouts.Select(payout => payout with { Detail = "a preview: nothing was ordered" }));
     }
@@ -35,7 +35,7 @@ internal sealed class BatchIntake(
             return doubt;
         var prepared = await batchWriter.PrepareAsync(order, cancellationToken);
         var payouts = order.Payouts.Take(BatchDocument.Limit).Select(payout => BatchWriter.OrderOf(order, payout));
-        if (await checks.BeforeOrderAsync(writer.TermsOf(payouts), prepared.Refusal) is { } held)
+        if (await checks.BeforeOrderAsync(writer.PayeeAndAmountOf(payouts), prepared.Refusal) is { } held)
             return held;
         if (!prepared.Is(out var build, out var refusal))
             return refusal;
@@ -51,7 +51,7 @@ internal sealed class BatchIntake(
             var room = state.Room;
             if (built.Payouts.Count(payout => !payout.IsCarried()) <= room)
                 return written = built with { Payouts = [.. built.Payouts.Select(payout => screening.Begin(payout))] };
-            return nonces.AccountFull(
+            return nonces.TooManyPaymentsRefusal(
                 $"the account has room for {room} more payments under way; order this batch when some are in blocks, or split it"
             );
         }

@@ -7,7 +7,7 @@ namespace VaultGrid.Grains.Wallets;
 /// step starts from stored state, so any may be repeated after a crash.
 /// </summary>
 internal sealed class BatchSigning(
-    WalletRequests requests,
+    WalletSigningRequests requests,
     AccountState state,
     StoredBatches batches,
     PaymentChecks checks,

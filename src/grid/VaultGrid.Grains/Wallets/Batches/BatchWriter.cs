@@ -16,10 +16,10 @@ internal sealed class BatchWriter(
     ChainLink chain,
     IChainAccount onChain,
     AccountState state,
-    AccountTerms accountTerms,
+    AccountPolicyReader accountTerms,
     HeldFunds held,
-    GapOffers gapOffers,
-    PaymentWriter writer
+    NonceGapPreapprovals gapOffers,
+    PaymentBuilder writer
 )
 {
     /// <summary>Hashes a batch as the caller spelt it, to recognise a retry.</summary>
@@ -28,12 +28,12 @@ internal sealed class BatchWriter(
             "batch-order",
             new WireWriter()
                 .List(batch.Payouts, (to, payout) =>
-                    to.Bytes(Encoding.UTF8.GetBytes(payout.Id)).Hash(PaymentWriter.HashOf(OrderOf(batch, payout)))
+                    to.Bytes(Encoding.UTF8.GetBytes(payout.Id)).Hash(PaymentBuilder.HashOrder(OrderOf(batch, payout)))
                 )
                 .Written
         );
 
-    /// <summary>Like <see cref="PaymentWriter.PrepareAsync"/>, for a batch. One refused payout refuses the whole batch.</summary>
+    /// <summary>Like <see cref="PaymentBuilder.ValidateAndDraftAsync"/>, for a batch. One refused payout refuses the whole batch.</summary>
     public async Task<Outcome<Func<Outcome<WrittenBatch>>>> PrepareAsync(OrderBatch batch, CancellationToken cancellationToken)
     {
         batch = batch with { Purpose = PlainText.Tidy(batch.Purpose ?? $"batch {batch.Id} of {state.Account.Name}") };
@@ -102,16 +102,16 @@ internal sealed class BatchWriter(
                 return new Refusal(RefusalCode.InputMalformed, "another payout of the batch has this id").ForPayout(payout.Id);
         }
 
-        return writer.Validate(OrderOf(batch, batch.Payouts[0] with { Purpose = null }));
+        return writer.ValidateOrder(OrderOf(batch, batch.Payouts[0] with { Purpose = null }));
     }
 
     private Outcome<PayoutLine> LineOf(OrderPayment order, PaymentTerms terms)
     {
-        if (writer.Validate(order) is { } wrong)
+        if (writer.ValidateOrder(order) is { } wrong)
             return wrong;
         if (!terms.Book.Find(order.To).Is(out var payee, out var refusal))
             return refusal;
-        if (!writer.TransferOf(order, payee.Address, terms).Is(out var transfer, out refusal))
+        if (!writer.ParseTransfer(order, payee.Address, terms).Is(out var transfer, out refusal))
             return refusal;
         if (transfer.Amount is { IsZero: true })
             return new Refusal(RefusalCode.InputMalformed, "its amount is 0: leave it out");
@@ -131,7 +131,7 @@ internal sealed class BatchWriter(
         var drafted = await account.DraftAllAsync([.. lines.Select(line => (line.Order.Id, line.Transfer))], cancellationToken);
         if (!drafted.Is(out var draftNow, out var refusal))
             return refusal;
-        if (!(await gapOffers.FillerFeeAsync(batch.FillGaps, terms, cancellationToken)).Is(out var fillerFee, out refusal))
+        if (!(await gapOffers.EstimateFillerFeeAsync(batch.FillGaps, terms, cancellationToken)).Is(out var fillerFee, out refusal))
             return refusal;
         return new Func<Outcome<WrittenBatch>>(() =>
             draftNow().Then(drafts => WriteEach(account.Algorithm, batch, terms, lines, drafts, fillerFee))
@@ -150,7 +150,7 @@ internal sealed class BatchWriter(
         var payments = new List<Payment>();
         foreach (var (line, draft) in lines.Zip(drafts))
         {
-            if (!writer.Write(line.Order, terms, line.Transfer, line.Payee, draft).Is(out var payment, out var refusal))
+            if (!writer.Build(line.Order, terms, line.Transfer, line.Payee, draft).Is(out var payment, out var refusal))
                 return refusal.ForPayout(line.Order.Id);
             payments.Add(payment);
         }
@@ -158,7 +158,7 @@ internal sealed class BatchWriter(
         var (first, expires) = (payments[0], payments[0].Versions[0].Expires);
         var items = new BatchDocument(payments.Select(one => new BatchItem(one.Versions[0].Transaction, one.Versions[0].FeeCeiling)));
         var subject = items.SubjectFor(algorithm);
-        var gaps = gapOffers.GapsFor(payments, fillerFee, terms);
+        var gaps = gapOffers.ChooseFillableNonces(payments, fillerFee, terms);
         var request = terms.RequestFor(subject, batch.Purpose!, expires, feeCeiling: null, gaps, first.Ordered);
         var record = RecordOf(batch, first, request.Request.Id) with { Request = request.Utf8, Document = items.ToBytes() };
         return new WrittenBatch(record, [.. payments.Select(AsItem)]);
@@ -197,7 +197,7 @@ internal sealed class BatchWriter(
         var order = lines[0].Order with { Purpose = batch.Purpose, CallerSigns = false };
         return new Func<Outcome<WrittenBatch>>(() =>
             draftNow()
-                .Then(draft => writer.Write(order, terms, all, lines[0].Payee, draft))
+                .Then(draft => writer.Build(order, terms, all, lines[0].Payee, draft))
                 .Then<WrittenBatch>(whole => Split(batch, lines, whole))
         );
     }
@@ -214,7 +214,7 @@ internal sealed class BatchWriter(
             {
                 Id = line.Order.Id,
                 Number = whole.Number + index,
-                Order = PaymentWriter.HashOf(line.Order),
+                Order = PaymentBuilder.HashOrder(line.Order),
                 To = transfer.To,
                 Payee = line.Payee,
                 Amount = amount,

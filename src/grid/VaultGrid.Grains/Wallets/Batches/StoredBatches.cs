@@ -7,10 +7,10 @@ internal sealed class StoredBatches(IWalletStore store, AccountState state)
     public Task<PayoutBatch?> FindAsync(string id) => store.FindBatchAsync(state.Account.Name, id, CancellationToken.None);
 
     /// <summary>Finds a batch with the current state of its payouts.</summary>
-    public Task<BatchReport?> ReportAsync(string id) => Payouts.ReportAsync(store, state.Account.Name, id, CancellationToken.None);
+    public Task<BatchReport?> GetStatusAsync(string id) => Payouts.ReportAsync(store, state.Account.Name, id, CancellationToken.None);
 
     /// <summary>Refuses a batch if the id of one of its payouts is taken, ignoring letter case.</summary>
-    public async Task<Refusal?> CheckIdsAsync(WrittenBatch batch)
+    public async Task<Refusal?> CheckPayoutIdsUnusedAsync(WrittenBatch batch)
     {
         foreach (var id in batch.Payouts.Select(payout => payout.Id))
         {
@@ -33,12 +33,12 @@ internal sealed class StoredBatches(IWalletStore store, AccountState state)
     public Task<Refusal?> AddAsync(string id, Func<Outcome<WrittenBatch>> build) =>
         state.TransactAsync<Refusal?>(async () =>
         {
-            if (await ReportAsync(id) is { } known && !known.FreesId())
+            if (await GetStatusAsync(id) is { } known && !known.FreesId())
                 return (null, null);
             if (!build().Is(out var built, out var refusal))
                 return (refusal, null);
-            if (await CheckIdsAsync(built) is { } taken)
+            if (await CheckPayoutIdsUnusedAsync(built) is { } taken)
                 return (taken, null);
-            return (null, state.ChangeOf(built.Payouts) with { Batch = built.Batch });
+            return (null, state.BuildCommit(built.Payouts) with { Batch = built.Batch });
         });
 }

@@ -65,7 +65,7 @@ internal interface IChainAccount
 /// <summary>What is to be paid; everything where there is no amount.</summary>
 internal sealed record Transfer(string To, Asset Asset, UInt256? Amount, ReadOnlyMemory<byte> Data)
 {
-    /// <summary>Who orders it, for <see cref="AccountState.Holding"/>.</summary>
+    /// <summary>Who orders it, for <see cref="AccountState.PaymentsReservingFunds"/>.</summary>
     public string? Caller { get; init; }
 
     /// <summary>The deposits that a Bitcoin sweep gathers.</summary>

@@ -9,7 +9,9 @@ internal interface IExternalTransactionFinder
     /// <summary>True if the nonce or coins that the nodes last reported suggest an unknown transaction.</summary>
     bool IsDue { get; }
 
-    /// <summary>True if the search only retries unreadable transactions that blocked no order, so orders need not wait.</summary>
+    /// <summary>
+    /// True if the search for external transactions only retries unreadable transactions that blocked no order, so orders need not wait.
+    /// </summary>
     bool OnlyWarns => false;
 
     /// <summary>Why an external transaction could not be read, which blocks all orders; null if there is none.</summary>
@@ -24,7 +26,7 @@ internal interface IExternalTransactionFinder
     /// <summary>Has the next search retry the transactions that could not be read.</summary>
     void Retry();
 
-    /// <summary>A hash as payments spell it, from its 64 digits in lower case.</summary>
+    /// <summary>Formats 64 lower-case hex digits as this chain's transaction hash.</summary>
     string Spell(string digits) => digits;
 
     /// <summary>Fetches a transaction by a hash that an operator gave, on chains where a search may miss it.</summary>
@@ -37,5 +39,5 @@ internal interface IExternalTransactionFinder
 /// <summary>An account whose chain can be searched for external transactions.</summary>
 internal interface ISearchableAccount : IChainAccount
 {
-    IExternalTransactionFinder OpenFinder(ExternalTransactions book, AccountPast past);
+    IExternalTransactionFinder OpenFinder(ExternalTransactions book, AccountHistoryCheck past);
 }

@@ -22,8 +22,10 @@ internal sealed class ForgottenAccounts(IGrainFactory grains, IWalletStore store
         {
             var read = await grains.Enclave(node).AskAsync(new AppendLedgerCall(ledger, default, []), CancellationToken.None);
             if (!read.Is(out var page, out _) || page.Next != default(LedgerPosition).Behind(page.Notes))
-                readFailure = LedgerRefusals.Behind($"node {node} has the ledger {ledger}, and doesn't show it; try again");
-            else if (page.Notes.Select(LedgerSeals.Peek).FirstOrDefault(one => one?.Kind == LedgerRecordKind.Entry) is { } first)
+                readFailure = LedgerRefusals.DatabaseBehindLedger($"node {node} has the ledger {ledger}, and doesn't show it; try again");
+            else if (
+                page.Notes.Select(LedgerMacs.ParseWithoutVerifying).FirstOrDefault(one => one?.Kind == LedgerRecordKind.Entry) is { } first
+            )
             {
                 if (firstEntries.Exists(other => other.Bytes.Span.SequenceEqual(first.Bytes.Span)) && OriginIn(first, ledger) is { } agreed)
                     return await AddAsync(agreed);

@@ -9,6 +9,8 @@ internal interface ILedger
     /// <summary>Reads a majority of the log's nodes now, and applies the committed entries that the database lacks.</summary>
     Task<Refusal?> ReadMajorityAsync();
 
-    /// <summary>Commits entries about changes that the database has stored. Refused if a replay has overruled those changes.</summary>
+    /// <summary>
+    /// Commits ledger entries for changes already in the database. Refused if newer ledger entries have since overwritten those changes.
+    /// </summary>
     Task<Refusal?> AppendAsync(IEnumerable<WalletNote> entries);
 }

@@ -11,8 +11,8 @@ internal sealed class LedgerCoordinator(
     Func<LedgerReplica, ReplicatedLog> openLog,
     LedgerHolders holders,
     LedgerReplay replay,
-    EntryValidator validator,
-    AccountJournal journal,
+    LedgerEntryValidator validator,
+    LegacyJournal journal,
     TimeProvider time
 ) : ILedger
 {
@@ -26,7 +26,7 @@ internal sealed class LedgerCoordinator(
     private readonly SharedCall<Refusal?> _maintenance = new();
     private ReplicatedLog? _log;
 
-    /// <summary>How far the running replay has come; null if none is running.</summary>
+    /// <summary>How far the running replay of the ledger into the database has come; null if none is running.</summary>
     public RefillProgress? Progress =>
         State.IsBehind && _catchUp.Latest is { IsCompleted: false }
             ? new(row.Replica.LastApplied.Number, row.Replica.LastEntry.Number)
@@ -42,17 +42,17 @@ internal sealed class LedgerCoordinator(
     {
         if (row.Replica.IsCaughtUp && !State.IsMoving)
             return null;
-        return await WaitAsync(_catchUp.RunAsync(ReadAsync, Freshness.InFlight), timeout);
+        return await AwaitWithTimeoutAsync(_catchUp.RunAsync(ReadAsync, Freshness.InFlight), timeout);
     }
 
-    public Task<Refusal?> ReadMajorityAsync() => WaitAsync(ReadAsync(), CallerTimeout);
+    public Task<Refusal?> ReadMajorityAsync() => AwaitWithTimeoutAsync(ReadAsync(), CallerTimeout);
 
     public async Task<Refusal?> AppendAsync(IEnumerable<WalletNote> entries)
     {
         var appended = entries.ToList();
         if (appended.Count == 0)
             return null;
-        return await WaitAsync(RunLockedAsync(log => ValidateAndAppendAsync(log, appended)), CallerTimeout);
+        return await AwaitWithTimeoutAsync(RunLockedAsync(log => ValidateAndAppendAsync(log, appended)), CallerTimeout);
     }
 
     /// <summary>
@@ -67,13 +67,13 @@ internal sealed class LedgerCoordinator(
     }
 
     /// <summary>Clears the count of restored payments and addresses, once <c>wallet repair</c> has reported it.</summary>
-    public async Task AcknowledgeAsync()
+    public async Task ClearRestoredCountAsync()
     {
-        if (row.Replica.TryClearRestoredCount())
-            await row.SaveAsync(row.Replica);
+        if (row.Replica.TryClearRestoredRecordCount())
+            await row.SaveReplicaAsync(row.Replica);
     }
 
-    private async Task<Refusal?> WaitAsync(Task<Refusal?> operation, TimeSpan timeout)
+    private async Task<Refusal?> AwaitWithTimeoutAsync(Task<Refusal?> operation, TimeSpan timeout)
     {
         if (await operation.EndsWithinAsync(timeout, time, CancellationToken.None))
             return await operation;
@@ -86,13 +86,13 @@ internal sealed class LedgerCoordinator(
         {
             for (var attempt = 0; attempt < MaxAttempts; attempt++)
             {
-                if (!row.Has(row.Replica))
+                if (!row.IsCurrentReplica(row.Replica))
                     await row.RefreshAsync();
                 _log = _log?.Replica == row.Replica ? _log : openLog(row.Replica);
                 try
                 {
                     var refusal = await operation(_log);
-                    if (refusal is null || (!refusal.IsStale() && row.Has(_log.Replica)))
+                    if (refusal is null || (!refusal.IsStale() && row.IsCurrentReplica(_log.Replica)))
                         return refusal;
                 }
                 catch (InconsistentStateException)
@@ -113,7 +113,7 @@ internal sealed class LedgerCoordinator(
     {
         if (!log.Exists)
         {
-            if (await DiscoverOrBootstrapAsync(log) is { } bootstrapFailure)
+            if (await FindOrCreateLogAsync(log) is { } bootstrapFailure)
                 return bootstrapFailure;
         }
 
@@ -124,18 +124,18 @@ internal sealed class LedgerCoordinator(
         }
         else if (!asLeader || !log.Replica.HasReplayed)
         {
-            if (await replay.RunFromJournalAsync(log.Replica) is { } journalFailure)
+            if (await replay.ReplayLegacyJournalAsync(log.Replica) is { } journalFailure)
                 return journalFailure;
         }
 
         log.Replica.MarkReplayed();
-        return row.Has(log.Replica) ? null : LedgerRefusals.Stale;
+        return row.IsCurrentReplica(log.Replica) ? null : LedgerRefusals.Stale;
     }
 
-    private async Task<Refusal?> DiscoverOrBootstrapAsync(ReplicatedLog log)
+    private async Task<Refusal?> FindOrCreateLogAsync(ReplicatedLog log)
     {
         var intended = await holders.OfAsync(Account);
-        var round = await log.DiscoverAsync(intended.Refusal is null ? intended.Value : []);
+        var round = await log.FindExistingLogAsync(intended.Refusal is null ? intended.Value : []);
         if (log.Exists)
             return null;
 
@@ -159,14 +159,14 @@ internal sealed class LedgerCoordinator(
         if (await ReplayAsync(log, asLeader: true) is { } replayFailure)
             return replayFailure;
         UnloggedFinalStates? settlements = null;
-        if (log.Exists && State.HasUnloggedFinalStates(LedgerBacklog.FinalStatesPerEntry))
+        if (log.Exists && State.HasFinalPaymentsToAppend(LedgerBacklog.FinalStatesPerEntry))
             settlements = await row.ReadUnloggedFinalStatesAsync();
         if (!await validator.MatchDatabaseAsync(entries, log.Replica))
             return LedgerRefusals.Stale;
         if (!log.Exists)
             return await journal.WriteAsync(await holders.OrVotersAsync(Account), entries);
 
-        if (await LedgerReplay.AppendAppliedAsync(log, [.. settlements?.Entries ?? [], .. entries]) is { } appendFailure)
+        if (await LedgerReplay.AppendAndMarkAppliedAsync(log, [.. settlements?.Entries ?? [], .. entries]) is { } appendFailure)
             return appendFailure;
         if (settlements is not null)
             log.Replica.MarkFinalStatesAppended(settlements);
@@ -178,7 +178,7 @@ internal sealed class LedgerCoordinator(
         await row.RefreshAsync();
         var refusal = await MaintainLogAsync();
         if (State != row.Account.Ledger)
-            await row.SaveAsync(row.Replica);
+            await row.SaveReplicaAsync(row.Replica);
         return refusal;
     }
 
@@ -188,33 +188,34 @@ internal sealed class LedgerCoordinator(
             return readFailure;
         if (!_log!.Exists)
             return null;
-        if (await ReplicateToHoldersAsync() is { } replicationFailure)
+        if (await ReplicateToKeyNodesAsync() is { } replicationFailure)
             return replicationFailure;
         return await AppendBacklogAsync();
     }
 
     // Copies the log to the key's nodes, and makes them the voters once a majority has it. Copying runs outside the lock, so payments go
     // on.
-    private async Task<Refusal?> ReplicateToHoldersAsync()
+    private async Task<Refusal?> ReplicateToKeyNodesAsync()
     {
         var nodes = await holders.OrVotersAsync(Account);
         var applied = row.Replica.LastApplied;
-        var files = await _log!.SyncAsync(nodes);
+        var files = await _log!.CatchUpFollowersAsync(nodes);
         if (!files.TrueForAll(IsCaughtUp))
         {
             if (await RunLockedAsync(log => ReplayAsync(log, asLeader: true)) is { } electionFailure)
                 return electionFailure;
-            files = await _log.SyncAsync(nodes);
+            files = await _log.CatchUpFollowersAsync(nodes);
         }
 
-        var target = Reconfiguration.Target(nodes, files, State.Rosters);
-        var isTargetReady = Quorum.IsMajority(files.Count(IsCaughtUp), nodes.Length) && !Reconfiguration.IsPremature(State.Rosters, target);
-        var reconfigures = isTargetReady && Reconfiguration.NextStep(State.Rosters, target) is not null;
+        var target = JointConsensus.TargetConfiguration(nodes, files, State.Rosters);
+        var isTargetReady =
+            Quorum.IsMajority(files.Count(IsCaughtUp), nodes.Length) && !JointConsensus.AddsOnlyNonVoters(State.Rosters, target);
+        var reconfigures = isTargetReady && JointConsensus.NextStep(State.Rosters, target) is not null;
         if (reconfigures)
         {
             if (await RunLockedAsync(log => ReconfigureAsync(log, target)) is { } reconfigurationFailure)
                 return reconfigurationFailure;
-            await _log.SyncAsync(nodes);
+            await _log.CatchUpFollowersAsync(nodes);
         }
 
         var hasEntriesToApply = reconfigures || State is not { Strays: [], IsBehind: false };
@@ -234,7 +235,7 @@ internal sealed class LedgerCoordinator(
 
     private async Task<Refusal?> AppendBacklogAsync()
     {
-        while (_log!.Exists && State.HasUnloggedFinalStates(LedgerBacklog.FinalStatesPerCall))
+        while (_log!.Exists && State.HasFinalPaymentsToAppend(LedgerBacklog.FinalStatesPerCall))
         {
             if (await RunLockedAsync(log => ValidateAndAppendAsync(log, [])) is { } refusal)
                 return refusal;
@@ -259,18 +260,18 @@ internal sealed class LedgerCoordinator(
         return await RunMaintenanceAsync();
     }
 
-    // Forces a bootstrap only if no majority answers, so that --accept-lacks gives up no entry of a healthy ledger.
+    // Forces a new voter set only if no majority answers, so that an operator's disaster recovery loses no entry of a healthy ledger.
     private async Task<Refusal?> ForceRecoveryAsync(ReplicatedLog log)
     {
         Refusal? readFailure;
         if (log.Exists)
             readFailure = (await log.ReadAsync()).Refusal;
         else
-            readFailure = await DiscoverOrBootstrapAsync(log);
-        if (readFailure.IsStale() || !row.Has(log.Replica))
+            readFailure = await FindOrCreateLogAsync(log);
+        if (readFailure.IsStale() || !row.IsCurrentReplica(log.Replica))
             return LedgerRefusals.Stale;
 
-        await log.TrustUnverifiedAsync();
+        await log.AcceptLogsWithoutMacsAsync();
         if (readFailure is not null)
         {
             if (await BootstrapOnSurvivorsAsync(log) is { } bootstrapFailure)
@@ -284,16 +285,16 @@ internal sealed class LedgerCoordinator(
 
     private async Task<Refusal?> BootstrapOnSurvivorsAsync(ReplicatedLog log)
     {
-        var survivors = await log.SyncAsync(await holders.OrVotersAsync(Account));
+        var survivors = await log.CatchUpFollowersAsync(await holders.OrVotersAsync(Account));
 
-        // If all holders of the account's key are gone, a cluster's members take the ledger over.
+        // If all nodes that held the account's key are gone, the ledger is restarted on the members of an enclave cluster.
         if (survivors.Count == 0)
-            survivors = await log.SyncAsync(await holders.OrVotersAsync(Account with { Key = null }));
+            survivors = await log.CatchUpFollowersAsync(await holders.OrVotersAsync(Account with { Key = null }));
         if (survivors.Count == 0)
-            return LedgerRefusals.NoSurvivor(Account.Name);
+            return LedgerRefusals.NoNodeReachable(Account.Name);
 
-        // Entries may be lost from here on, so the account must look on the chain for payments that the ledger lacks.
-        await row.ChangeAccountAsync(account => ChainRules.Change(account, rule => rule with { IsDoubted = true }));
+        // Recovery without a quorum may lose ledger entries, so the account must look on the chain for payments that the ledger lacks.
+        await row.ChangeAccountAsync(account => ExternalTransactionRules.Change(account, rule => rule with { IsDoubted = true }));
         return (await log.BootstrapAsync([.. survivors.Select(file => file.Node)])).Refusal;
     }
 }

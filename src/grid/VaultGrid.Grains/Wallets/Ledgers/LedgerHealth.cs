@@ -16,13 +16,13 @@ internal sealed class LedgerHealth
         _intendedHolders = intendedHolders;
         _holders = [.. intendedHolders.Union(Quorum.NodesOf(_state.Rosters))];
         var ledger = account.LedgerName();
-        foreach (var file in _holders.Select(_state.FileOf))
+        foreach (var file in _holders.Select(_state.LogStateOfNode))
         {
             if (listing.EndOf(file.Node, ledger) is not { } end)
                 continue;
             var hasGrown = end.Count > file.Count;
-            _answered.Add(hasGrown || end == file.Position() ? file : file.RolledBack());
-            if (end != file.Position())
+            _answered.Add(hasGrown || end == file.EndPosition() ? file : file.ResetAfterRollback());
+            if (end != file.EndPosition())
                 _changedFiles.Add(file.Node);
         }
 
@@ -46,8 +46,8 @@ internal sealed class LedgerHealth
             || !HasTargetConfiguration
             || !HasQuorum
             || CanImportLateLines
-            || _state.HasUnloggedFinalStates(LedgerBacklog.FinalStatesPerCall)
-            || _answered.Exists(Lags)
+            || _state.HasFinalPaymentsToAppend(LedgerBacklog.FinalStatesPerCall)
+            || _answered.Exists(IsFollowerLagging)
             || _state is not { IsBehind: false, IsMoving: false, Strays: [] }
         );
 
@@ -56,7 +56,7 @@ internal sealed class LedgerHealth
     private bool HasTargetConfiguration =>
         _state is { IsSeeded: true, Rosters.IsEmpty: false }
         && _answered.TrueForAll(file => file.Label != 0)
-        && Reconfiguration.NextStep(_state.Rosters, Reconfiguration.Target(_intendedHolders, _answered, _state.Rosters)) is null;
+        && JointConsensus.NextStep(_state.Rosters, JointConsensus.TargetConfiguration(_intendedHolders, _answered, _state.Rosters)) is null;
 
     /// <param name="failure">Why the ledger's last maintenance failed, if it did.</param>
     public LedgerReport Report(Refusal? failure)
@@ -72,13 +72,13 @@ internal sealed class LedgerHealth
         {
             Waits = waits?.Detail,
             Holders = _holders,
-            Lagging = [.. _holders.Except(_answered.Where(file => !Lags(file)).Select(file => file.Node))],
+            Lagging = [.. _holders.Except(_answered.Where(file => !IsFollowerLagging(file)).Select(file => file.Node))],
             IsHandedOver = HasTargetConfiguration,
             Refill = isReplaying ? new RefillProgress(_state.Taken.Number, _state.Tip.Number) : null,
         };
     }
 
-    // A node whose log has grown isn't counted as lagging: the slowest node's position is saved only with the account's next change.
-    private bool Lags(HolderFile file) =>
+    // A follower whose log is longer than the database recorded isn't lagging: its match index is only saved with the next commit.
+    private bool IsFollowerLagging(HolderFile file) =>
         file.Label == 0 || file.IsDoubted || (_state.Taken.IsAfter(file.Tip) && !_changedFiles.Contains(file.Node));
 }

@@ -2,18 +2,18 @@ namespace VaultGrid.Grains.Wallets;
 
 /// <summary>
 /// Applies committed entries to the database, and appends the history that the log lacks: records older than the log, entries that a forced
-/// bootstrap cut off, and the rest of release 0.4.0's journal. Every step is idempotent.
+/// recovery from quorum loss cut off, and the rest of release 0.4.0's journal. Every step is idempotent.
 /// </summary>
 internal sealed class LedgerReplay(
     AccountState row,
-    EntryApplier applier,
-    EntryValidator validator,
-    AccountJournal journal,
+    LedgerEntryApplier applier,
+    LedgerEntryValidator validator,
+    LegacyJournal journal,
     LedgerSeed seed
 )
 {
     /// <summary>Commits entries whose effects the database already has. The caller leads, and has applied all earlier entries.</summary>
-    public static async Task<Refusal?> AppendAppliedAsync(ReplicatedLog log, IReadOnlyList<WalletNote> entries)
+    public static async Task<Refusal?> AppendAndMarkAppliedAsync(ReplicatedLog log, IReadOnlyList<WalletNote> entries)
     {
         var appended = await log.AppendAsync(entries);
         if (!appended.Is(out var committed, out var refusal))
@@ -31,11 +31,11 @@ internal sealed class LedgerReplay(
     public async Task<Refusal?> RunAsync(ReplicatedLog log, bool asLeader, bool acceptsLoss = false)
     {
         var replica = log.Replica;
-        var committed = await (asLeader ? log.LeadAsync() : log.ReadAsync());
+        var committed = await (asLeader ? log.BecomeLeaderAsync() : log.ReadAsync());
         if (await ApplyUpToAsync(log, committed, acceptsLoss) is { } applyFailure)
             return applyFailure;
 
-        var term = await log.Tree.TermOfAsync(replica.LastApplied);
+        var term = await log.Tree.FirstEntryOfTermAsync(replica.LastApplied);
         var hasNewDefinition = term.Origin.Revision < row.Account.Revision;
         if (hasNewDefinition || replica.State is not { IsSeeded: true, Strays: [] })
         {
@@ -43,15 +43,15 @@ internal sealed class LedgerReplay(
                 return appendFailure;
         }
 
-        return await applier.FinishAsync(replica);
+        return await applier.FinishReplayAsync(replica);
     }
 
     /// <summary>Brings the database up to the legacy journal's end, for an account that has no ledger yet.</summary>
-    public async Task<Refusal?> RunFromJournalAsync(LedgerReplica replica)
+    public async Task<Refusal?> ReplayLegacyJournalAsync(LedgerReplica replica)
     {
         if (await journal.ReplayAsync(replica, acceptsLoss: false) is { } refusal)
             return refusal;
-        return await applier.FinishAsync(replica);
+        return await applier.FinishReplayAsync(replica);
     }
 
     /// <summary>As the leader, applies and appends the legacy journals of nodes that were unreachable at the ledger's creation.</summary>
@@ -59,10 +59,10 @@ internal sealed class LedgerReplay(
     {
         if (await journal.ReadAsync(log.Replica, page => ImportJournalPageAsync(log, page)) is { } importFailure)
             return importFailure;
-        if (await AppendAppliedAsync(log, [new SeededNote { Account = row.Account.Name }]) is { } appendFailure)
+        if (await AppendAndMarkAppliedAsync(log, [new SeededNote { Account = row.Account.Name }]) is { } appendFailure)
             return appendFailure;
-        log.Replica.MarkJournalRead(isComplete: true);
-        return await applier.FinishAsync(log.Replica);
+        log.Replica.MarkLegacyJournalRead(isComplete: true);
+        return await applier.FinishReplayAsync(log.Replica);
     }
 
     private async Task<Refusal?> ImportJournalPageAsync(ReplicatedLog log, List<WalletNote> page)
@@ -71,7 +71,7 @@ internal sealed class LedgerReplay(
         if (await applier.ApplyAsync(lines, log.Replica, acceptsLoss: false) is { } refusal)
             return refusal;
         var entries = await seed.OfAsync(lines).ToListAsync();
-        return await AppendSeedAsync(log, entries);
+        return await AppendBackfillAsync(log, entries);
     }
 
     private async Task<Refusal?> ApplyUpToAsync(ReplicatedLog log, Outcome<NotePlace> lastCommitted, bool acceptsLoss)
@@ -82,11 +82,11 @@ internal sealed class LedgerReplay(
         if (committed == replica.LastApplied)
             return null;
 
-        // The account's newest definition is applied first, because the key that older entries used may be deleted.
-        var term = await log.Tree.TermOfAsync(committed);
+        // The account's newest key and settings in the ledger are applied first, because the key that older entries used may be deleted.
+        var term = await log.Tree.FirstEntryOfTermAsync(committed);
         if (term.Origin.Revision > row.Account.Revision)
             await row.ChangeAccountAsync(account => account.With(term.Origin));
-        var path = await log.Tree.PathAsync(replica.LastApplied, committed);
+        var path = await log.Tree.PathFromCommonAncestorAsync(replica.LastApplied, committed);
         if (path.OrphansBranch)
             replica.AddOrphanedBranch(replica.LastApplied);
         replica.ApplyConfigurations(term.Rosters);
@@ -97,7 +97,7 @@ internal sealed class LedgerReplay(
                 return applyFailure;
             replica.MarkApplied(page[^1].Place);
             if (entries.OfType<SeededNote>().LastOrDefault() is { } seeded)
-                replica.MarkSeeded(seeded);
+                replica.MarkHistoryBackfilled(seeded);
         }
 
         return null;
@@ -105,47 +105,48 @@ internal sealed class LedgerReplay(
 
     private async Task<Refusal?> AppendMissingHistoryAsync(ReplicatedLog log, bool acceptsLoss)
     {
-        var committed = await log.LeadAsync();
+        var committed = await log.BecomeLeaderAsync();
         if (await ApplyUpToAsync(log, committed, acceptsLoss) is { } applyFailure)
             return applyFailure;
-        if (await SeedAsync(log, acceptsLoss) is { } seedFailure)
+        if (await BackfillFromDatabaseAsync(log, acceptsLoss) is { } seedFailure)
             return seedFailure;
         return await SalvageOrphanedBranchesAsync(log, acceptsLoss);
     }
 
-    private async Task<Refusal?> SeedAsync(ReplicatedLog log, bool acceptsLoss)
+    private async Task<Refusal?> BackfillFromDatabaseAsync(ReplicatedLog log, bool acceptsLoss)
     {
         var replica = log.Replica;
         if (replica.State.IsSeeded)
             return null;
-        replica.MarkBehind();
+        replica.MarkDatabaseBehind();
         if (await journal.ReplayAsync(replica, acceptsLoss) is { } journalFailure)
             return journalFailure;
         var last = new SeededNote { Account = row.Account.Name, AwaitsLines = replica.State.AwaitsLines };
-        await foreach (var entries in seed.OfAsync(row.Account).Append(last).Chunk(EntryTree.PageLength))
+        await foreach (var entries in seed.OfAsync(row.Account).Append(last).Chunk(LogEntryTree.PageLength))
         {
-            if (await AppendSeedAsync(log, entries) is { } appendFailure)
+            if (await AppendBackfillAsync(log, entries) is { } appendFailure)
                 return appendFailure;
         }
 
-        replica.MarkSeeded(last);
+        replica.MarkHistoryBackfilled(last);
         return null;
     }
 
-    private async Task<Refusal?> AppendSeedAsync(ReplicatedLog log, IReadOnlyList<WalletNote> entries)
+    private async Task<Refusal?> AppendBackfillAsync(ReplicatedLog log, IReadOnlyList<WalletNote> entries)
     {
         // A successful save proves that the database was not rolled back while the entries were read from it.
-        if (!await row.SaveAsync(log.Replica))
+        if (!await row.SaveReplicaAsync(log.Replica))
             return LedgerRefusals.Stale;
-        return await AppendAppliedAsync(log, entries);
+        return await AppendAndMarkAppliedAsync(log, entries);
     }
 
-    // Re-appends the log entries that a forced bootstrap cut off, unless the account has since decided their payments differently.
+    // Re-appends the log entries that a forced recovery from quorum loss cut off, unless the account has since decided their payments
+    // differently.
     private async Task<Refusal?> SalvageOrphanedBranchesAsync(ReplicatedLog log, bool acceptsLoss)
     {
         foreach (var branch in log.Replica.State.Strays)
         {
-            var path = await log.Tree.PathAsync(log.Replica.LastApplied, branch);
+            var path = await log.Tree.PathFromCommonAncestorAsync(log.Replica.LastApplied, branch);
             await foreach (var page in path.Pages)
             {
                 var entries = await validator.WithoutConflictsAsync(log.Tree.Decode(page));
@@ -154,7 +155,7 @@ internal sealed class LedgerReplay(
                     return refusal;
             }
 
-            log.Replica.MarkBranchSalvaged(branch);
+            log.Replica.RemoveOrphanedBranch(branch);
         }
 
         return null;

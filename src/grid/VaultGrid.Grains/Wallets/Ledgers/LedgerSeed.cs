@@ -11,7 +11,7 @@ internal sealed class LedgerSeed(IWalletStore store, IDepositReplay deposits)
     {
         await foreach (var entry in PaymentsAsync(account))
             yield return entry;
-        foreach (var freeze in await deposits.ListFreezesAsync())
+        foreach (var freeze in await deposits.ListFrozenDepositsAsync())
             yield return freeze;
         await foreach (var address in deposits.ListAddressesAsync())
         {

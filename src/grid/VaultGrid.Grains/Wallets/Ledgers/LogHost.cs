@@ -19,5 +19,5 @@ internal sealed class LogHost(IGrainFactory grains, IWalletStore store, LedgerHo
 
     public Task<IReadOnlyList<LedgerRecord>> ListAsync(NotePlace from, int limit) => store.ListRecordsAsync(row.Account.Name, from, limit);
 
-    public Task<bool> SaveAsync(LedgerReplica replica) => row.SaveAsync(replica);
+    public Task<bool> SaveAsync(LedgerReplica replica) => row.SaveReplicaAsync(replica);
 }

@@ -12,7 +12,7 @@ internal sealed class PayoutEntries(IWalletStore store)
         new PayoutNote
         {
             Account = payments[0].Account,
-            Payments = [.. payments.Select(payment => hash is null ? payment.WithoutBytes() : payment.AsSent(hash))],
+            Payments = [.. payments.Select(payment => hash is null ? payment.WithoutBytes() : payment.WithOnlySentTransaction(hash))],
             Batch = await BatchOfAsync(payments[0]),
         };
 

@@ -54,7 +54,7 @@ internal sealed partial class WalletLedgersGrain(
         var found = await SurveyAsync();
         var report = ReportOf(found);
         if (report.Accounts.FirstOrDefault(account => account.Refill is not null) is { } refilling)
-            return LedgerRefusals.Behind(refilling.Waits!);
+            return LedgerRefusals.DatabaseBehindLedger(refilling.Waits!);
         if (hasEnded)
             await maintenance;
 
@@ -134,7 +134,7 @@ internal sealed partial class WalletLedgersGrain(
 
         return _slowIndexing is { IsCompletedSuccessfully: true }
             ? Nothing.Value
-            : LedgerRefusals.Behind("the wallet is reading the audit logs for notes of 0.4.0; repeat the call");
+            : LedgerRefusals.DatabaseBehindLedger("the wallet is reading the audit logs for notes of 0.4.0; repeat the call");
     }
 
     // While a node hangs, every indexing run outlasts its caller's timeout. So a slow run's result is kept for callers who retry.
@@ -229,7 +229,7 @@ internal sealed partial class WalletLedgersGrain(
         {
             // One account's permanent fault, such as an undecodable entry, must not block the other accounts.
             LogInterrupted(logger, exception);
-            failure = LedgerRefusals.Behind($"'{account}' fails to read its ledger: see the silo's log");
+            failure = LedgerRefusals.DatabaseBehindLedger($"'{account}' fails to read its ledger: see the silo's log");
         }
 
         if (failure is not null && failure != _lastFailures.GetValueOrDefault(account))

@@ -41,12 +41,12 @@ internal sealed class LedgerBarrier(AccountState state, ILedger ledger, PayoutEn
                 return behind;
             var generation = state.Generation;
             var outcome = await command();
-            var shown = outcome.Is(out var answer, out var refusal) ? PaymentsOf(answer) : [];
+            var shown = outcome.Is(out var answer, out var refusal) ? PaymentsInResponse(answer) : [];
             if (refusal.IsStale())
                 continue;
 
-            var publishFailure = await PublishDropsAsync();
-            var saysUnpaid = refusal is null ? shown.Any(state.Account.SaysUnpaid) : meansUnpaid(refusal.Code);
+            var publishFailure = await PublishDroppedPaymentsAsync();
+            var saysUnpaid = refusal is null ? shown.Any(state.Account.TellsCallerUnpaid) : meansUnpaid(refusal.Code);
             if (saysUnpaid)
             {
                 if (await ReadMajorityAsync() is { } readFailure)
@@ -55,21 +55,21 @@ internal sealed class LedgerBarrier(AccountState state, ILedger ledger, PayoutEn
 
             if (state.Generation != generation && (saysUnpaid || shown.Any(payment => payment.IsDroppedOrder())))
                 continue;
-            return shown.Any(state.Account.IsDropUnpublished) ? publishFailure ?? LedgerRefusals.Stale : outcome;
+            return shown.Any(state.Account.IsDropEventPending) ? publishFailure ?? LedgerRefusals.Stale : outcome;
         }
 
         return LedgerRefusals.Stale;
     }
 
     /// <summary>Commits dropped payments to the ledger, then publishes their events: no restore may revive a refunded payment.</summary>
-    public async Task<Refusal?> PublishDropsAsync()
+    public async Task<Refusal?> PublishDroppedPaymentsAsync()
     {
         if (state.Account.Untold.IsEmpty)
             return null;
-        return await _publishing.RunAsync(AppendAndPublishDropsAsync, Freshness.StartedAfterNow);
+        return await _publishing.RunAsync(CommitDroppedPaymentsAsync, Freshness.StartedAfterNow);
     }
 
-    private static ImmutableArray<Payment> PaymentsOf(object answer) =>
+    private static ImmutableArray<Payment> PaymentsInResponse(object answer) =>
         answer switch
         {
             Payment payment => [payment],
@@ -77,7 +77,7 @@ internal sealed class LedgerBarrier(AccountState state, ILedger ledger, PayoutEn
             _ => [],
         };
 
-    private async Task<Refusal?> AppendAndPublishDropsAsync()
+    private async Task<Refusal?> CommitDroppedPaymentsAsync()
     {
         var dropped = await state.FindDroppedAsync(state.Account.Untold);
         var dropEntries = new List<WalletNote>();
@@ -86,8 +86,8 @@ internal sealed class LedgerBarrier(AccountState state, ILedger ledger, PayoutEn
         var refusal = await ledger.AppendAsync(dropEntries);
         if (refusal is null)
         {
-            // The commit that takes a drop off the deferred list also stores the drop's event.
-            var drops = dropped.Select(CommitRules.DropOf).ToHashSet();
+            // The database commit that removes a dropped payment from the unpublished list also stores its event, so both are atomic.
+            var drops = dropped.Select(PaymentCommitRules.PendingDropEventOf).ToHashSet();
             await state.ChangeAccountAsync(account => account with { Untold = account.Untold.RemoveAll(drops.Contains) });
         }
 

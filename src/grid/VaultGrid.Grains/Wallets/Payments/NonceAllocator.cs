@@ -5,7 +5,7 @@ namespace VaultGrid.Grains.Wallets;
 /// <list type="number">
 /// <item>Usually when it is ordered: <see cref="AssignAtOrderAsync"/>, or <see cref="BuildIfCaughtUp"/> for batches and fillers.</item>
 /// <item>
-/// If <see cref="PaymentWriter.MayDeferNonce"/> and fixed signing nodes were found for it, once it is approved and passes all checks:
+/// If <see cref="PaymentBuilder.MayDeferNonce"/> and fixed signing nodes were found for it, once it is approved and passes all checks:
 /// <see cref="AssignAfterApprovalAsync"/>.
 /// </item>
 /// <item>
@@ -26,10 +26,10 @@ internal sealed class NonceAllocator(IChainAccount onChain, AccountState state, 
     private bool IsCaughtUp => state.Replica.IsCaughtUp;
 
     /// <summary>
-    /// Refuses an order because too many payments are unfinished. Only replayed payments exceed the limit, until the next poll, so that
-    /// case is retriable.
+    /// Refuses an order because too many payments are unfinished. Retriable if payments restored from the ledger have pushed the count over
+    /// the limit, which lasts only until the next poll.
     /// </summary>
-    public Refusal AccountFull(string why) =>
+    public Refusal TooManyPaymentsRefusal(string why) =>
         new(state.Open.Count > WalletLimits.Open ? RefusalCode.GridUnavailable : RefusalCode.WalletLimit, why)
         {
             Reason = ReasonKind.TooManyPayments,
@@ -46,8 +46,8 @@ internal sealed class NonceAllocator(IChainAccount onChain, AccountState state, 
         CancellationToken cancellationToken
     )
     {
-        if (UnsignedFiller() is { } filler && TakesNonceOf(filler))
-            await DropFillerAsync(filler, order.Id, cancellationToken);
+        if (FindUnsignedGapFiller() is { } filler && TakesNonceOf(filler))
+            await DropGapFillerAsync(filler, order.Id, cancellationToken);
 
         Payment? built = null;
         var added = await state.AddAsync(order.Id, () => BuildIfCaughtUp(BuildWithinLimit));
@@ -58,27 +58,28 @@ internal sealed class NonceAllocator(IChainAccount onChain, AccountState state, 
         bool TakesNonceOf(Payment other) =>
             order.Nonce is { } wanted ? other.Nonce == (ulong)wanted : build().Is(out var trial, out _) && !trial.GivesWay;
 
-        Outcome<Payment> BuildWithinLimit() => state.Room > 0 ? build().Then<Payment>(payment => built = payment) : AccountFull();
+        Outcome<Payment> BuildWithinLimit() =>
+            state.Room > 0 ? build().Then<Payment>(payment => built = payment) : TooManyPaymentsRefusal();
     }
 
     /// <summary>Assigns the deferred nonce of an approved payment that has passed all checks, and so can be signed at once.</summary>
     public async Task<Outcome<Payment>> AssignAfterApprovalAsync(SigningCandidate candidate, CancellationToken cancellationToken)
     {
         var payment = candidate.Payment;
-        var prepared = await PrepareDeferredAsync(payment, cancellationToken);
+        var prepared = await PrepareDeferredNonceAsync(payment, cancellationToken);
         if (!prepared.Is(out var draftWithNonce, out var refusal))
             return refusal;
 
-        var stored = await StoreDeferredAsync(payment, Assign, cancellationToken);
+        var stored = await StoreDeferredNonceAsync(payment, Assign, cancellationToken);
         if (!stored.Is(out var assigned, out refusal))
             return refusal;
         if (assigned.GivesWay && !assigned.HasEnded())
             return LedgerRefusals.Stale;
 
-        if (!await state.Siblings.HaveNonceOfAsync(assigned))
+        if (!await state.Siblings.IsNonceTakenAsync(assigned))
             return assigned;
         await state.ChangeAsync(payment.Id, current => current.Displaced(assigned.Versions[0], candidate.Version));
-        return Contention(TakenByOtherAccount);
+        return NonceConflictRefusal(TakenByOtherAccount);
 
         Payment Assign(Payment current) => current.GivesWay ? WithNonce(current, draftWithNonce()) : current;
     }
@@ -90,7 +91,11 @@ internal sealed class NonceAllocator(IChainAccount onChain, AccountState state, 
         CancellationToken cancellationToken
     )
     {
-        var stored = await StoreDeferredAsync(payment, current => current.IsInquiry() ? withNonce(current) : current, cancellationToken);
+        var stored = await StoreDeferredNonceAsync(
+            payment,
+            current => current.IsInquiry() ? withNonce(current) : current,
+            cancellationToken
+        );
         if (!stored.Is(out var assigned, out var refusal))
             return refusal;
         if (assigned.IsInquiry())
@@ -98,8 +103,10 @@ internal sealed class NonceAllocator(IChainAccount onChain, AccountState state, 
         return await DropIfOtherAccountHasNonceAsync(assigned, cancellationToken);
     }
 
-    /// <summary>Queries the chain for a deferred payment. The returned function gives its transaction the first nonce then free.</summary>
-    public async Task<Outcome<Func<Draft>>> PrepareDeferredAsync(Payment payment, CancellationToken cancellationToken)
+    /// <summary>
+    /// Queries the chain for a payment that has no nonce yet. The returned function gives its transaction the first nonce then free.
+    /// </summary>
+    public async Task<Outcome<Func<Draft>>> PrepareDeferredNonceAsync(Payment payment, CancellationToken cancellationToken)
     {
         await state.Siblings.RefreshAsync();
         return await ((INonceAccount)onChain).PlaceAsync(payment, cancellationToken);
@@ -115,17 +122,17 @@ internal sealed class NonceAllocator(IChainAccount onChain, AccountState state, 
         if (!state.Siblings.Exist || payouts[0].Nonce is null)
             return null;
         await state.Siblings.RefreshAsync();
-        var taken = state.Siblings.Holding(caller).Select(other => other.Nonce).ToHashSet();
+        var taken = state.Siblings.PaymentsReservingFunds(caller).Select(other => other.Nonce).ToHashSet();
         if (!payouts.Any(payout => taken.Contains(payout.Nonce)))
             return null;
 
         const string Why = "another account of this address has just taken one of the batch's nonces; the order may be repeated";
         foreach (var payout in payouts)
             await dropper.DropPendingAsync(payout, Why, freesId: true, cancellationToken);
-        return Contention(Why);
+        return NonceConflictRefusal(Why);
     }
 
-    private static Refusal Contention(string why) => new(RefusalCode.GridUnavailable, why) { Reason = ReasonKind.Contention };
+    private static Refusal NonceConflictRefusal(string why) => new(RefusalCode.GridUnavailable, why) { Reason = ReasonKind.Contention };
 
     // A transaction whose nonce differs from the approved draft's is signed as a replacement, under the same approvals.
     private static Payment WithNonce(Payment payment, Draft draft)
@@ -136,7 +143,7 @@ internal sealed class NonceAllocator(IChainAccount onChain, AccountState state, 
         return payment.Placed(draft.Nonce, version);
     }
 
-    private async Task<Outcome<Payment>> StoreDeferredAsync(
+    private async Task<Outcome<Payment>> StoreDeferredNonceAsync(
         Payment payment,
         Func<Payment, Payment> assign,
         CancellationToken cancellationToken
@@ -144,29 +151,29 @@ internal sealed class NonceAllocator(IChainAccount onChain, AccountState state, 
     {
         if (await checks.BeforeDeferredNonceAsync(payment) is { } refusal)
             return refusal;
-        if (UnsignedFiller() is { } filler)
-            await DropFillerAsync(filler, payment.Id, cancellationToken);
+        if (FindUnsignedGapFiller() is { } filler)
+            await DropGapFillerAsync(filler, payment.Id, cancellationToken);
         return await state.ChangeAsync(payment.Id, current => IsCaughtUp ? assign(current) : current);
     }
 
     private async Task<Outcome<Payment>> DropIfOtherAccountHasNonceAsync(Payment payment, CancellationToken cancellationToken)
     {
-        if (!await state.Siblings.HaveNonceOfAsync(payment))
+        if (!await state.Siblings.IsNonceTakenAsync(payment))
             return payment;
         const string Why = $"{TakenByOtherAccount}; the order may be repeated";
         payment = await dropper.DropPendingAsync(payment, Why, freesId: true, cancellationToken);
-        return payment.FreesId ? Contention(Why) : payment;
+        return payment.FreesId ? NonceConflictRefusal(Why) : payment;
     }
 
-    private Payment? UnsignedFiller() =>
+    private Payment? FindUnsignedGapFiller() =>
         state.Open.FirstOrDefault(payment => payment is { Order: null, State: PaymentState.AwaitsSignature });
 
     // A real payment closes a nonce gap as well as a zero-value filler does, and saves the filler's fee.
-    private Task<Payment> DropFillerAsync(Payment filler, string successor, CancellationToken cancellationToken) =>
+    private Task<Payment> DropGapFillerAsync(Payment filler, string successor, CancellationToken cancellationToken) =>
         dropper.DropPendingAsync(filler, $"payment {successor} takes its nonce", cancellationToken);
 
-    private Refusal AccountFull() =>
-        AccountFull(
+    private Refusal TooManyPaymentsRefusal() =>
+        TooManyPaymentsRefusal(
             state.Open.Count < WalletLimits.Open
                 ? $"the account has {WalletLimits.UnderWay} payments under way; order this one when some are final"
                 : $"the account has {WalletLimits.Open} payments that are in no block; order this one when some are"

@@ -15,7 +15,7 @@ internal sealed class PaymentPipeline(AccountState state, PaymentSigning signing
 
     public async Task SignAndSendDueAsync(CancellationToken cancellationToken)
     {
-        foreach (var some in signing.TakeDue().Chunk(WalletLimits.Questions))
+        foreach (var some in signing.TakeDuePayments().Chunk(WalletLimits.Questions))
             await Task.WhenAll(some.Select(payment => SignAndSendAsync(payment, skipsBackoff: false, cancellationToken)));
     }
 }

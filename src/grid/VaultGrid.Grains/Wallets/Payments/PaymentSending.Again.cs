@@ -24,7 +24,7 @@ internal sealed partial class PaymentSending
         var isLost = false;
         for (var (at, taken) = (0, 0); at < queue.Count; )
         {
-            var some = queue.Skip(at).TakeWhile(IsWanted).Take(GroupSize(taken * Few)).ToList();
+            var some = queue.Skip(at).TakeWhile(IsWanted).Take(BroadcastGroupSize(taken * Few)).ToList();
             at += Math.Max(1, some.Count);
             if (some.Count == 0)
             {
@@ -34,7 +34,7 @@ internal sealed partial class PaymentSending
             }
 
             var answers = await BroadcastAsync(some);
-            await RecordAsync([.. some.Zip(answers)]);
+            await RecordBroadcastResultsAsync([.. some.Zip(answers)]);
             if (answers.Exists(answer => !answer.IsAccepted && answer.Verdict != SendVerdict.Spent))
                 return;
             (isLost, taken) = (answers[^1].Verdict == SendVerdict.Accepted, taken + some.Count);
@@ -54,32 +54,32 @@ internal sealed partial class PaymentSending
             if (answer.Verdict == SendVerdict.Unknown)
                 silence = answer;
             if (answer.IsAccepted)
-                accepted.Add(HashOf(payment));
+                accepted.Add(TransactionHashOf(payment));
             offered.Add((payment, answer));
         }
 
-        await RecordAsync(offered);
+        await RecordBroadcastResultsAsync(offered);
     }
 
     // The attempts for mined or replaced transactions are forgotten, so a transaction counts as new after a reorganisation.
     private List<Payment> Resendable()
     {
         var sendable = Sendable();
-        var hashes = sendable.Select(HashOf).ToHashSet();
+        var hashes = sendable.Select(TransactionHashOf).ToHashSet();
         _logged.IntersectWith(hashes);
         foreach (var hash in _tried.Keys.Except(hashes).ToList())
             _tried.Remove(hash);
 
         // A transaction whose nonce or coins were spent before its first broadcast is not in the ledger, and must not be resent.
         return sendable.FindAll(payment =>
-            !IsUnsent(payment) && (payment.State != PaymentState.Unknown || _tried.ContainsKey(HashOf(payment)))
+            !IsUnsent(payment) && (payment.State != PaymentState.Unknown || _tried.ContainsKey(TransactionHashOf(payment)))
         );
     }
 
     // A transaction that nodes keep refusing is rebroadcast less and less often.
     private bool IsDue(Payment payment)
     {
-        if (!_tried.TryGetValue(HashOf(payment), out var tried))
+        if (!_tried.TryGetValue(TransactionHashOf(payment), out var tried))
             return true;
         var polls = payment.State == PaymentState.AwaitsNode ? Math.Min(tried.Times, PollsUntilResent) : PollsUntilResent;
         return time.GetElapsedTime(tried.At) >= pollInterval * polls;

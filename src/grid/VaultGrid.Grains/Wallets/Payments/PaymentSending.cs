@@ -22,7 +22,7 @@ internal sealed partial class PaymentSending(
     // Transactions are broadcast in parallel only to nodes slower than this, because some nodes strand one that arrives out of order.
     private static readonly TimeSpan SlowNodeLatency = TimeSpan.FromMilliseconds(10);
 
-    // How long the caller of a quiet account waits to hear what the nodes say.
+    // How long a caller waits for the result of its broadcast, if few transactions are queued.
     private static readonly TimeSpan CallerTimeout = TimeSpan.FromSeconds(2);
 
     private readonly Dictionary<string, (long At, int Times)> _tried = [];
@@ -44,7 +44,7 @@ internal sealed partial class PaymentSending(
 
         async Task UntilTriedAsync()
         {
-            while (!sending.IsCompleted && Unsent().Select(HashOf).Intersect(unsent.Select(HashOf)).Any())
+            while (!sending.IsCompleted && Unsent().Select(TransactionHashOf).Intersect(unsent.Select(TransactionHashOf)).Any())
                 await _progress.Task;
         }
     }
@@ -53,7 +53,7 @@ internal sealed partial class PaymentSending(
     public Task<Refusal?> AppendMinedToLedgerAsync(Payment payment, string hash) =>
         AppendToLedgerAsync(payment.State == PaymentState.AwaitsNode ? [payment] : [], _ => hash);
 
-    private static string HashOf(Payment payment) => payment.LastSigned()!.Hash!;
+    private static string TransactionHashOf(Payment payment) => payment.LastSigned()!.Hash!;
 
     private List<Payment> Sendable()
     {
@@ -62,13 +62,13 @@ internal sealed partial class PaymentSending(
         return [.. signed.OrderBy(payment => payment.Nonce).ThenBy(payment => payment.Number)];
     }
 
-    private bool IsUnsent(Payment payment) => payment.State == PaymentState.AwaitsNode && !_tried.ContainsKey(HashOf(payment));
+    private bool IsUnsent(Payment payment) => payment.State == PaymentState.AwaitsNode && !_tried.ContainsKey(TransactionHashOf(payment));
 
     private List<Payment> Unsent() => state.Open.Any(IsUnsent) ? Sendable().FindAll(IsUnsent) : [];
 
-    private int GroupSize(int queued) => onChain is INonceAccount ? Math.Clamp(queued / Few, 1, MostAtOnce) : 1;
+    private int BroadcastGroupSize(int queued) => onChain is INonceAccount ? Math.Clamp(queued / Few, 1, MostAtOnce) : 1;
 
-    // The queue is looked at anew for each step, so a replacement of the first payment goes before a long queue behind it.
+    // The broadcast queue is recomputed for each step, so a fee replacement of the first payment goes before a long queue behind it.
     private async Task SendAllAsync()
     {
         try
@@ -79,13 +79,13 @@ internal sealed partial class PaymentSending(
                 if (!isLogged)
                     return;
 
-                var some = unsent[..GroupSize(unsent.Count)];
+                var some = unsent[..BroadcastGroupSize(unsent.Count)];
                 var answers = await BroadcastAsync(some);
 
                 // After a time-out, the rest of the queue is not tried: each transaction would time out as well.
                 if (answers.Find(answer => answer.Verdict == SendVerdict.Unknown) is { } silence)
                     answers.AddRange(Enumerable.Repeat(silence, unsent.Count - some.Count));
-                await RecordAsync([.. unsent.Zip(answers)]);
+                await RecordBroadcastResultsAsync([.. unsent.Zip(answers)]);
                 SignalProgress();
             }
         }
@@ -104,8 +104,8 @@ internal sealed partial class PaymentSending(
     // Returns false if the ledger could not commit the transactions. The next poll tries again.
     private async Task<bool> AppendToLedgerAsync(List<Payment> unsent)
     {
-        var unlogged = unsent.FindAll(payment => !_logged.Contains(HashOf(payment)));
-        if (await AppendToLedgerAsync(unlogged, HashOf) is { } refusal)
+        var unlogged = unsent.FindAll(payment => !_logged.Contains(TransactionHashOf(payment)));
+        if (await AppendToLedgerAsync(unlogged, TransactionHashOf) is { } refusal)
         {
             await state.ChangeAsync([
                 .. unlogged.Select(payment =>
@@ -115,7 +115,7 @@ internal sealed partial class PaymentSending(
             return false;
         }
 
-        _logged.UnionWith(unlogged.Select(HashOf));
+        _logged.UnionWith(unlogged.Select(TransactionHashOf));
         return true;
     }
 
@@ -123,7 +123,9 @@ internal sealed partial class PaymentSending(
     {
         var written = new List<WalletNote>();
         foreach (var payment in payments)
-            written.Add(await entries.OfAsync([payment, .. state.WithPayouts(payment).Where(Payouts.IsCarried)], hashOf(payment)));
+            written.Add(
+                await entries.OfAsync([payment, .. state.PaymentsSharingTransaction(payment).Where(Payouts.IsCarried)], hashOf(payment))
+            );
         var refusal = await ledger.AppendAsync(written);
         if (refusal is null)
             state.UnloggedHashes.ExceptWith(payments.Select(hashOf));
@@ -157,12 +159,12 @@ internal sealed partial class PaymentSending(
         return answer;
     }
 
-    private async Task RecordAsync(List<(Payment Payment, SendAnswer Answer)> offered)
+    private async Task RecordBroadcastResultsAsync(List<(Payment Payment, SendAnswer Answer)> offered)
     {
         await state.ChangeAsync([.. offered.Select(one => (one.Payment.Id, ChangeOf(one.Payment.LastSigned()!, one.Answer)))]);
         foreach (var (payment, answer) in offered)
         {
-            var hash = HashOf(payment);
+            var hash = TransactionHashOf(payment);
             _tried[hash] = (time.GetTimestamp(), answer.IsAccepted ? 1 : _tried.GetValueOrDefault(hash).Times + 1);
             _logged.Remove(hash);
         }

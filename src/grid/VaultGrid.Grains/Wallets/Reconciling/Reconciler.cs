@@ -102,7 +102,7 @@ internal sealed class Reconciler(
         var held = new List<Movement>();
         foreach (var state in new[] { ScreeningState.Waiting, ScreeningState.Blocked, ScreeningState.Frozen })
             held.AddRange(await deposits.ListScreenedAsync(account.Name, state, null, long.MaxValue, int.MaxValue, cancellationToken));
-        return held.Where(deposit => deposit.Block.Number <= through && !FrozenFunds.IsSweptOutOf(account, deposit))
+        return held.Where(deposit => deposit.Block.Number <= through && !FrozenFunds.IsSweptOutOfAccount(account, deposit))
             .ToLookup(deposit => deposit.Asset.Contract, deposit => deposit.Amount);
     }
 

@@ -1,8 +1,8 @@
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>
-/// The signatures and final states that the database has and the ledger still lacks, as ranges of payment numbers. A final state is a
-/// payment's result in a final block, or the loss of that block in a reorg. Pure.
+/// Tracks the payments' signatures and final states that the database has and the ledger still lacks, as ranges of payment numbers. A final
+/// state is a payment's result in a final block, or the loss of that block in a reorg. Pure.
 /// </summary>
 internal static class LedgerBacklog
 {
@@ -13,21 +13,24 @@ internal static class LedgerBacklog
     public const int FinalStatesPerCall = 256;
 
     /// <summary>True if enough payments' final states wait to be appended, or a reorg has undone one in the ledger.</summary>
-    public static bool HasUnloggedFinalStates(this LedgerState state, int minimum) =>
+    public static bool HasFinalPaymentsToAppend(this LedgerState state, int minimum) =>
         state.Corrections > 0 || state.UnnotedEnds.Sum(run => (long)(run.Last - run.First + 1)) >= minimum;
 
-    public static bool LacksSignatureOf(this LedgerState state, Payment payment) =>
+    public static bool IsSignatureUnlogged(this LedgerState state, Payment payment) =>
         state.UnnotedSignatures.Any(run => run.Has((ulong)payment.Number));
 
-    public static bool HasNewFinalState(Payment? before, Payment after) => after.FinalStateRevision() > (before?.FinalStateRevision() ?? 0);
+    public static bool HasFinalityChanged(Payment? before, Payment after) =>
+        after.FinalityChangeCount() > (before?.FinalityChangeCount() ?? 0);
 
-    /// <summary>True if the grid has just signed the payment's first transaction. A caller who signs may already have broadcast.</summary>
+    /// <summary>
+    /// True if the enclaves have just signed the payment's first transaction. A caller who signs may already have broadcast.
+    /// </summary>
     public static bool IsNewlySigned(Payment? before, Payment after) =>
         before is { State: PaymentState.AwaitsSignature }
         && after is { State: PaymentState.AwaitsNode, Versions: [{ RequestId: not null }] };
 
     /// <summary>The numbers of the payments whose final states go into the next ledger append.</summary>
-    public static IEnumerable<NonceRun> NextFinalStates(this LedgerState state)
+    public static IEnumerable<NonceRun> NextFinalPaymentsToAppend(this LedgerState state)
     {
         ulong room = FinalStatesPerCall;
         foreach (var run in state.UnnotedEnds.TakeWhile(_ => room > 0))
@@ -42,5 +45,7 @@ internal static class LedgerBacklog
     }
 }
 
-/// <summary>Ledger entries with payments' final states, ready to append, and the part of the backlog that they cover.</summary>
+/// <summary>
+/// Ledger entries with payments' final states, ready to append, and the sequence numbers of the payments that they cover.
+/// </summary>
 internal sealed record UnloggedFinalStates(ImmutableArray<WalletNote> Entries, ImmutableArray<NonceRun> Numbers, int Corrections);

@@ -32,18 +32,18 @@ internal sealed record LedgerRecord(LedgerRecordKind Kind, long Value, long Numb
     public Hash256? SealKeyShare =>
         Kind == LedgerRecordKind.SealKeyShare && Bytes.Length == HeadLength + Hash256.Length ? new Hash256(Bytes.Span[HeadLength..]) : null;
 
-    public static LedgerRecord Label(long label) => Of(LedgerRecordKind.Label, label, 0, []);
+    public static LedgerRecord ForVoterId(long label) => Create(LedgerRecordKind.Label, label, 0, []);
 
-    public static LedgerRecord Claim(long term) => Of(LedgerRecordKind.Claim, term, 0, []);
+    public static LedgerRecord ForVote(long term) => Create(LedgerRecordKind.Claim, term, 0, []);
 
-    public static LedgerRecord Of(Hash256 share) => Of(LedgerRecordKind.SealKeyShare, 0, 0, share.AsSpan());
+    public static LedgerRecord Create(Hash256 share) => Create(LedgerRecordKind.SealKeyShare, 0, 0, share.AsSpan());
 
-    public static LedgerRecord Of(NotePlace place, WalletNote entry, IGrainStorageSerializer serializer)
+    public static LedgerRecord Create(NotePlace place, WalletNote entry, IGrainStorageSerializer serializer)
     {
         using var packed = new MemoryStream();
         using (var packing = new DeflateStream(packed, CompressionLevel.Optimal))
             packing.Write(serializer.Serialize(entry));
-        return Of(LedgerRecordKind.Entry, place.Term, place.Number, packed.ToArray());
+        return Create(LedgerRecordKind.Entry, place.Term, place.Number, packed.ToArray());
     }
 
     /// <summary>Returns null for a truncated header or an unknown record type.</summary>
@@ -60,6 +60,6 @@ internal sealed record LedgerRecord(LedgerRecordKind Kind, long Value, long Numb
         return serializer.Deserialize<WalletNote>(BinaryData.FromStream(unpacking))!;
     }
 
-    private static LedgerRecord Of(LedgerRecordKind kind, long value, long number, ReadOnlySpan<byte> body) =>
+    private static LedgerRecord Create(LedgerRecordKind kind, long value, long number, ReadOnlySpan<byte> body) =>
         new(kind, value, number, new WireWriter().U8((byte)kind).U64((ulong)value).U64((ulong)number).Fixed(body).ToArray());
 }

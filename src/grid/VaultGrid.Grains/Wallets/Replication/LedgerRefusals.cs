@@ -14,12 +14,14 @@ internal static class LedgerRefusals
 
     public static bool IsStale(this Refusal? refusal) => refusal is { Reason.Kind: ReasonKind.LedgerOvertaken };
 
-    /// <summary>Names a damaged log file before any silent node, since that file's node is up and its repair may lose no entry.</summary>
-    public static Refusal NoMajority(string account, ImmutableArray<Roster> configurations, FanOut round)
+    /// <summary>
+    /// The no-quorum error. It names a corrupt log file rather than an unreachable node, since repairing the file may lose no entry.
+    /// </summary>
+    public static Refusal NoMajority(string account, ImmutableArray<Roster> configurations, NodeFanOut round)
     {
         foreach (var node in Quorum.NodesOf(configurations))
         {
-            if (round.RefusalOf(node) is { Code: RefusalCode.StoreTampered } damage)
+            if (round.ErrorFromNode(node) is { Code: RefusalCode.StoreTampered } damage)
                 return WithoutMajority($"'{account}' waits for a majority; at node {node}, {damage.Detail}");
         }
 
@@ -39,29 +41,32 @@ internal static class LedgerRefusals
                 + "start them, or if their disks are lost for good, run 'vaultgrid wallet repair --accept-lacks'"
         );
 
-    public static Refusal Unverified(string account, NodeId node) =>
+    public static Refusal LogFailsMacCheck(string account, NodeId node) =>
         WithoutMajority(
             $"'{account}' waits for a majority of its ledger's holders, and node {node} shows notes that nothing proves: start the others, "
                 + "or if their disks are lost for good and you trust that node, run 'vaultgrid wallet repair --accept-lacks'"
         );
 
     public static Refusal CatchingUp(string account, LedgerState state) =>
-        Behind($"'{account}' is catching up with its ledger, at note {state.Taken.Number} of {state.Tip.Number}; it goes on by itself");
+        DatabaseBehindLedger(
+            $"'{account}' is catching up with its ledger, at note {state.Taken.Number} of {state.Tip.Number}; it goes on by itself"
+        );
 
     public static Refusal TimedOut(string account) =>
         WithoutMajority($"'{account}' waits for a majority of its ledger's holders to answer; repeat the call");
 
-    public static Refusal NoSurvivor(string account) =>
+    public static Refusal NoNodeReachable(string account) =>
         WithoutMajority($"no node answers that could hold the ledger of '{account}': start one");
 
     public static Refusal AddressesNotRestored(string account, Refusal cause) =>
-        Behind($"'{account}' can't take its deposit addresses back yet ({cause.Detail})") with
+        DatabaseBehindLedger($"'{account}' can't take its deposit addresses back yet ({cause.Detail})") with
         {
             Reason = cause.Code.IsRetriable() ? ReasonKind.LedgerCatchingUp : ReasonKind.Other,
         };
 
     /// <summary>The database is not known to have applied the whole ledger yet.</summary>
-    public static Refusal Behind(string detail) => new(RefusalCode.GridUnavailable, detail) { Reason = ReasonKind.LedgerCatchingUp };
+    public static Refusal DatabaseBehindLedger(string detail) =>
+        new(RefusalCode.GridUnavailable, detail) { Reason = ReasonKind.LedgerCatchingUp };
 
     /// <summary>Too few of the ledger's nodes answer.</summary>
     public static Refusal WithoutMajority(string detail) =>

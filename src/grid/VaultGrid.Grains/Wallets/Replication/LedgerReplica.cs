@@ -10,7 +10,7 @@ internal sealed class LedgerReplica(LedgerState stored)
 {
     private readonly Dictionary<NotePlace, LedgerRecord> _unsaved = [];
 
-    /// <summary>The first state of an account that the database had lost, and whose whole ledger must be replayed.</summary>
+    /// <summary>The initial ledger state of an account that the database had lost, and whose whole ledger must be replayed.</summary>
     public static LedgerState AwaitingReplay => new() { IsBehind = true };
 
     /// <summary>The part of the replica that is stored in the account's database row.</summary>
@@ -45,7 +45,7 @@ internal sealed class LedgerReplica(LedgerState stored)
 
     public void BeginElection(long term)
     {
-        Require(term > CurrentTerm, "I1: an election must raise the term");
+        AssertInvariant(term > CurrentTerm, "I1: an election must raise the term");
         State = State with { Term = term };
     }
 
@@ -62,11 +62,14 @@ internal sealed class LedgerReplica(LedgerState stored)
     /// <param name="previous">The configurations in force at the predecessor entry.</param>
     public void BeginTerm(LedgerRecord entry, TermNote start, ImmutableArray<Roster> previous)
     {
-        Require(start.Follows == LastEntry, "I3: a term must follow the newest known entry");
-        if (!start.IsFounding && !Reconfiguration.AreSame(previous, start.Rosters))
+        AssertInvariant(start.Follows == LastEntry, "I3: a term must follow the newest known entry");
+        if (!start.IsFounding && !JointConsensus.AreSameConfigurations(previous, start.Rosters))
         {
-            Require(start.Follows == LastCommitted, "I5: a reconfiguration must follow a committed entry");
-            Require(Reconfiguration.IsStep(previous, start.Rosters), "I5: a reconfiguration must pass through a joint configuration");
+            AssertInvariant(start.Follows == LastCommitted, "I5: a reconfiguration must follow a committed entry");
+            AssertInvariant(
+                JointConsensus.IsValidTransition(previous, start.Rosters),
+                "I5: a reconfiguration must pass through a joint configuration"
+            );
         }
 
         Append(entry);
@@ -75,8 +78,8 @@ internal sealed class LedgerReplica(LedgerState stored)
     /// <summary>Appends an entry that this replica wrote as the leader.</summary>
     public void Append(LedgerRecord entry)
     {
-        Require(entry.Place.Term == CurrentTerm, "I2: a leader may append only in the current term");
-        Add(entry);
+        AssertInvariant(entry.Place.Term == CurrentTerm, "I2: a leader may append only in the current term");
+        AddUnsavedEntry(entry);
     }
 
     /// <summary>Adds an entry read from a follower's log. An unknown newer entry blocks the account until the ledger is replayed.</summary>
@@ -84,8 +87,8 @@ internal sealed class LedgerReplica(LedgerState stored)
     {
         ObserveTerm(entry.Place.Term);
         if (entry.Place.IsAfter(LastEntry))
-            MarkBehind();
-        Add(entry);
+            MarkDatabaseBehind();
+        AddUnsavedEntry(entry);
     }
 
     /// <summary>Advances the commit index to the entry if the followers' answers satisfy the commit rule.</summary>
@@ -93,14 +96,14 @@ internal sealed class LedgerReplica(LedgerState stored)
     {
         if (!Quorum.IsCommitted(entry, configurations, answered))
             return false;
-        Require(!LastCommitted.IsAfter(entry), "I4: the commit index must not fall");
+        AssertInvariant(!LastCommitted.IsAfter(entry), "I4: the commit index must not fall");
         LastCommitted = entry;
         return true;
     }
 
     public void MarkApplied(NotePlace entry)
     {
-        Require(!entry.IsAfter(LastCommitted), "I8: only committed entries may be applied");
+        AssertInvariant(!entry.IsAfter(LastCommitted), "I8: only committed entries may be applied");
         State = State with { Taken = entry };
     }
 
@@ -110,7 +113,10 @@ internal sealed class LedgerReplica(LedgerState stored)
     /// <summary>Records how far a follower's log was read or written, like Raft's matchIndex.</summary>
     public void UpdateFile(HolderFile file)
     {
-        Require(file.Label == 0 || !file.LostLabels.Contains(file.Label), "I6: a file that lost records must not vote under its old label");
+        AssertInvariant(
+            file.Label == 0 || !file.LostLabels.Contains(file.Label),
+            "I6: a file that lost records must not vote under its old label"
+        );
         State = State with { Files = State.Files.RemoveAll(other => other.Node == file.Node).Add(file) };
     }
 
@@ -120,29 +126,31 @@ internal sealed class LedgerReplica(LedgerState stored)
             _unsaved.Remove(entry);
     }
 
-    /// <summary>Remembers the last entry of a log branch that a forced bootstrap cut off. Its payments may have been sent.</summary>
+    /// <summary>
+    /// Remembers the last entry of a log branch that a forced recovery from quorum loss cut off. Its payments may have been sent.
+    /// </summary>
     public void AddOrphanedBranch(NotePlace last) => State = State with { Strays = [.. State.Strays.Union([last])] };
 
-    public void MarkBranchSalvaged(NotePlace last) => State = State with { Strays = State.Strays.Remove(last) };
+    public void RemoveOrphanedBranch(NotePlace last) => State = State with { Strays = State.Strays.Remove(last) };
 
-    public void AddSealKeys(IEnumerable<Hash256> keys)
+    public void AddMacKeys(IEnumerable<Hash256> keys)
     {
         if (keys.Except(State.SealKeys).ToList() is [_, ..] added)
             State = State with { SealKeys = State.SealKeys.AddRange(added) };
     }
 
     /// <summary>Makes a known MAC key the one that authenticates new log records.</summary>
-    public void PreferSealKey(Hash256 key)
+    public void SetCurrentMacKey(Hash256 key)
     {
         if (State.SealKeys[0] != key)
             State = State with { SealKeys = [key, .. State.SealKeys.Remove(key)] };
     }
 
-    /// <summary>Blocks the account until <see cref="FinishReplay"/>.</summary>
-    public void MarkBehind() => State = State with { IsBehind = true };
+    /// <summary>Marks the database as behind the ledger, which blocks the account's payments until <see cref="FinishReplay"/>.</summary>
+    public void MarkDatabaseBehind() => State = State with { IsBehind = true };
 
     /// <summary>Adds to the count of payments and addresses that the database had lost, which raises the account's alarm.</summary>
-    public void CountRestored(RecoveredAccountReport restored, DateTimeOffset now)
+    public void AddRestoredRecordCount(RecoveredAccountReport restored, DateTimeOffset now)
     {
         var (name, sent, dropped, addresses) = State.Refilled?.Counts ?? new(restored.Name, 0, 0, 0);
         var counts = new RecoveredAccountReport(name, sent + restored.Sent, dropped + restored.Dropped, addresses + restored.Addresses);
@@ -150,12 +158,14 @@ internal sealed class LedgerReplica(LedgerState stored)
     }
 
     /// <summary>Has the chain rescanned from this block or an earlier one, for deposits to restored addresses.</summary>
-    public void ScheduleRescan(ulong block) => State = State with { RescanFrom = Math.Min(block, State.RescanFrom ?? block) };
+    public void ScheduleDepositRescan(ulong block) => State = State with { RescanFrom = Math.Min(block, State.RescanFrom ?? block) };
 
     /// <summary>Records that the account has moved to another key, so its deposit addresses need new derivation paths.</summary>
-    public void BeginKeyMove() => State = State with { IsMoving = true };
+    public void BeginAccountKeyChange() => State = State with { IsMoving = true };
 
-    /// <summary>Unblocks the account and ends its alarm, once all entries are applied, paths rewritten and the rescan started.</summary>
+    /// <summary>
+    /// Ends a ledger replay: unblocks the account, and clears its data-loss alarm, pending key change and pending deposit rescan.
+    /// </summary>
     public void FinishReplay() =>
         State = State with
         {
@@ -168,7 +178,7 @@ internal sealed class LedgerReplica(LedgerState stored)
     public void MarkReplayed() => HasReplayed = true;
 
     /// <summary>Clears the count of restored payments and addresses, unless the replay is still running.</summary>
-    public bool TryClearRestoredCount()
+    public bool TryClearRestoredRecordCount()
     {
         if (State.Refilled is not { IsComplete: true })
             return false;
@@ -177,40 +187,43 @@ internal sealed class LedgerReplica(LedgerState stored)
     }
 
     /// <summary>Records that the ledger has the account's history from before the ledger existed.</summary>
-    public void MarkSeeded(SeededNote entry) => State = State with { IsSeeded = true, AwaitsLines = entry.AwaitsLines };
+    public void MarkHistoryBackfilled(SeededNote entry) => State = State with { IsSeeded = true, AwaitsLines = entry.AwaitsLines };
 
     /// <summary>Records whether every node's legacy journal was read to its end.</summary>
-    public void MarkJournalRead(bool isComplete) => State = State with { AwaitsLines = !isComplete };
+    public void MarkLegacyJournalRead(bool isComplete) => State = State with { AwaitsLines = !isComplete };
 
     /// <summary>Moves the read position in one cluster's legacy journal.</summary>
-    public void AdvanceJournal(NotePlace from, NotePlace to) => State = State with { Journals = State.Journals.Remove(from).Add(to) };
+    public void AdvanceLegacyJournalCursor(NotePlace from, NotePlace to) =>
+        State = State with { Journals = State.Journals.Remove(from).Add(to) };
 
     /// <summary>Adds a database transaction's new signatures and final states to the backlog of changes that the ledger lacks.</summary>
     /// <param name="changed">The payments that the transaction writes.</param>
     /// <param name="replayed">The ids of the payments whose changes come from the ledger itself.</param>
     /// <param name="before">The payments in flight before the transaction, by id.</param>
-    public void TrackPayments(IReadOnlyList<Payment> changed, IEnumerable<string> replayed, IReadOnlyDictionary<string, Payment> before)
+    public void TrackUnloggedPayments(
+        IReadOnlyList<Payment> changed,
+        IEnumerable<string> replayed,
+        IReadOnlyDictionary<string, Payment> before
+    )
     {
         var unlogged = changed.Where(payment => !replayed.Contains(payment.Id)).ToList();
-        var settled = unlogged.FindAll(payment => LedgerBacklog.HasNewFinalState(before.GetValueOrDefault(payment.Id), payment));
+        var settled = unlogged.FindAll(payment => LedgerBacklog.HasFinalityChanged(before.GetValueOrDefault(payment.Id), payment));
         var signed = unlogged.Where(payment =>
             State.IsSeeded && LedgerBacklog.IsNewlySigned(before.GetValueOrDefault(payment.Id), payment)
         );
         var movedOn = changed.Where(payment => payment.State != PaymentState.AwaitsNode);
         State = State with
         {
-            UnnotedEnds = State.UnnotedEnds.With(NumbersOf(settled)),
+            UnnotedEnds = State.UnnotedEnds.With(PaymentNumberRanges(settled)),
             Corrections = State.Corrections + settled.Count(payment => !payment.LostEnds.IsEmpty),
-            UnnotedSignatures = State.UnnotedSignatures.With(NumbersOf(signed)).Without(NumbersOf(movedOn)),
+            UnnotedSignatures = State.UnnotedSignatures.With(PaymentNumberRanges(signed)).Without(PaymentNumberRanges(movedOn)),
         };
     }
 
     public void MarkSignaturesAppended(IEnumerable<Payment> payments) =>
-        State = State with { UnnotedSignatures = State.UnnotedSignatures.Without(NumbersOf(payments)) };
+        State = State with { UnnotedSignatures = State.UnnotedSignatures.Without(PaymentNumberRanges(payments)) };
 
-    /// <summary>
-    /// Removes payments' final states from the ledger's backlog, unless a reorg may have changed them since they were read.
-    /// </summary>
+    /// <summary>Marks payments' final states as written to the ledger, unless a reorg may have changed them since they were read.</summary>
     public void MarkFinalStatesAppended(UnloggedFinalStates logged)
     {
         if (State.Corrections != logged.Corrections)
@@ -219,17 +232,17 @@ internal sealed class LedgerReplica(LedgerState stored)
         State = State with { UnnotedEnds = left, Corrections = left.IsEmpty ? 0 : State.Corrections };
     }
 
-    private static IEnumerable<NonceRun> NumbersOf(IEnumerable<Payment> payments) =>
+    private static IEnumerable<NonceRun> PaymentNumberRanges(IEnumerable<Payment> payments) =>
         payments.Select(payment => new NonceRun((ulong)payment.Number, (ulong)payment.Number));
 
     // A violated invariant is a bug. Failing the call before the state changes is safer than paying from that state.
-    private static void Require(bool holds, string invariant, [CallerMemberName] string transition = "")
+    private static void AssertInvariant(bool holds, string invariant, [CallerMemberName] string transition = "")
     {
         if (!holds)
             throw new InvalidOperationException($"{transition} would violate the ledger's invariant {invariant}.");
     }
 
-    private void Add(LedgerRecord entry)
+    private void AddUnsavedEntry(LedgerRecord entry)
     {
         _unsaved.TryAdd(entry.Place, entry);
         if (entry.Place.IsAfter(State.Tip))

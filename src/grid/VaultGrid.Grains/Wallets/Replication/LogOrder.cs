@@ -6,8 +6,8 @@ internal static class LogOrder
     private const int RandomBits = 20;
 
     /// <summary>
-    /// A term above the known one. Random low bits tell rival candidates apart. The high bits follow the clock, only so that a forced
-    /// bootstrap outranks the terms in the nodes' logs that it couldn't read.
+    /// A Raft term above the known one. Random low bits tell rival candidates apart. The high bits follow the clock, only so that a forced
+    /// recovery from quorum loss outranks the terms in the nodes' logs that it couldn't read.
     /// </summary>
     public static long NextTerm(long known, DateTimeOffset now, long random) =>
         (Math.Max((known >> RandomBits) + 1, now.ToUnixTimeMilliseconds()) << RandomBits) | (random & ((1 << RandomBits) - 1));

@@ -14,8 +14,8 @@ internal static class Quorum
         HasQuorum(configurations, answered, file => file.Tip == entry && file.Term == entry.Term);
 
     /// <summary>
-    /// True if a quorum of each configuration has answered and agrees: a majority, or half if the others answer that they lack the log file
-    /// that had their vote. Joint consensus has two configurations.
+    /// True if a quorum of each configuration has answered and agrees: a majority, or half if the others report that they have lost their
+    /// logs. Joint consensus has two configurations.
     /// </summary>
     public static bool HasQuorum(
         ImmutableArray<Roster> configurations,
@@ -24,10 +24,9 @@ internal static class Quorum
     ) => !configurations.IsEmpty && configurations.All(configuration => HasQuorum(configuration, answered, agrees));
 
     /// <summary>
-    /// A voter is a log file with a random id (its label) rather than a node, so a node's new disk doesn't inherit its vote. Label 0 is a
-    /// vacancy.
+    /// A voter is identified by a random id in its log file, so a node with a new disk doesn't inherit its vote. Id 0 can't vote.
     /// </summary>
-    public static bool IsFileOf(RosterSeat voter, HolderFile file) =>
+    public static bool IsLogOfVoter(RosterSeat voter, HolderFile file) =>
         voter.Label != 0 && (voter.Node, voter.Label) == (file.Node, file.Label);
 
     public static bool IsMajority(int some, int all) => 2 * some > all;
@@ -38,8 +37,8 @@ internal static class Quorum
     private static bool HasQuorum(Roster configuration, IReadOnlyList<HolderFile> answered, Func<HolderFile, bool> agrees)
     {
         var voters = configuration.Seats;
-        var votes = voters.Count(voter => answered.Any(file => IsFileOf(voter, file) && agrees(file)));
-        var lost = voters.Count(voter => answered.Any(file => file.Node == voter.Node && !IsFileOf(voter, file)));
+        var votes = voters.Count(voter => answered.Any(file => IsLogOfVoter(voter, file) && agrees(file)));
+        var lost = voters.Count(voter => answered.Any(file => file.Node == voter.Node && !IsLogOfVoter(voter, file)));
 
         // Half of the voters intersect every majority. They are a quorum if the other half lost its logs, and so can't form a second one.
         var isSurvivingHalf = votes == lost && votes + lost == voters.Length;

@@ -5,36 +5,36 @@ namespace VaultGrid.Grains.Wallets;
 
 /// <summary>
 /// Raft's candidate and leader, with the nodes' append-only files as followers (Ledgers/SPEC.md). Operations return the last committed
-/// entry. Callers run one operation at a time; only <see cref="SyncAsync"/> may overlap with others.
+/// entry. Callers run one operation at a time; only <see cref="CatchUpFollowersAsync"/> may overlap with others.
 /// </summary>
 internal sealed class ReplicatedLog
 {
-    // How long discovery and bootstrap wait for the remaining nodes once a majority has answered.
+    // How long searching for an existing log, or creating one, waits for the remaining nodes once a majority has answered.
     private static readonly TimeSpan StragglerTimeout = TimeSpan.FromSeconds(2);
 
     private readonly ILogHost _host;
-    private readonly Replicator _replicator;
+    private readonly LogReplicator _replicator;
     private readonly TimeProvider _time;
     private bool _knowsVoters;
 
     public ReplicatedLog(ILogHost host, LedgerReplica replica, IGrainStorageSerializer serializer, TimeProvider time)
     {
         Replica = replica;
-        Tree = new EntryTree(host, replica, serializer);
+        Tree = new LogEntryTree(host, replica, serializer);
         _host = host;
-        _replicator = new Replicator(host, replica, Tree);
+        _replicator = new LogReplicator(host, replica, Tree);
         _time = time;
     }
 
     public LedgerReplica Replica { get; }
 
-    public EntryTree Tree { get; }
+    public LogEntryTree Tree { get; }
 
     /// <summary>False until an entry of this ledger is known.</summary>
     public bool Exists => Replica.LastEntry != NotePlace.Start;
 
-    /// <summary>Set while a node shows records without a valid MAC: it forges, or is the only reachable node with the ledger.</summary>
-    public Refusal? UnverifiedFile => UnverifiedNodes is [var node, ..] ? LedgerRefusals.Unverified(_host.Origin.Name, node) : null;
+    /// <summary>The error while a node's log fails its MAC check: it is forged, or too few nodes answer to recover the MAC key.</summary>
+    public Refusal? UnverifiedFile => UnverifiedNodes is [var node, ..] ? LedgerRefusals.LogFailsMacCheck(_host.Origin.Name, node) : null;
 
     private ImmutableArray<NodeId> UnverifiedNodes => [.. Replica.State.Files.Where(file => file.IsDoubted).Select(file => file.Node)];
 
@@ -51,16 +51,16 @@ internal sealed class ReplicatedLog
             return refusal;
         if (newest == Replica.LastCommitted)
             return newest;
-        return await ElectAsync(newest, await Tree.ConfigurationsAtAsync(newest));
+        return await ElectAsync(newest, await Tree.VoterSetsAtAsync(newest));
     }
 
     /// <summary>Becomes the leader. A replica that believes it leads asks nobody: if it was deposed, its next append fails.</summary>
-    public async Task<Outcome<NotePlace>> LeadAsync()
+    public async Task<Outcome<NotePlace>> BecomeLeaderAsync()
     {
         if (IsLeader)
         {
-            // Only a term's first entry carries the account's definition, so a changed definition needs a new term.
-            var term = await Tree.TermOfAsync(Replica.LastCommitted);
+            // Only a term's first entry carries the account's key and settings, so changing them needs a new Raft term.
+            var term = await Tree.FirstEntryOfTermAsync(Replica.LastCommitted);
             if (term.Origin.Revision >= _host.Origin.Revision)
                 return Replica.LastCommitted;
         }
@@ -68,7 +68,7 @@ internal sealed class ReplicatedLog
         var read = await ReadMajorityAsync();
         if (!read.Is(out var newest, out var refusal))
             return refusal;
-        return await ElectAsync(newest, await Tree.ConfigurationsAtAsync(newest));
+        return await ElectAsync(newest, await Tree.VoterSetsAtAsync(newest));
     }
 
     /// <summary>Appends entries as the leader and commits them. After a refusal, a later leader may still commit them.</summary>
@@ -83,7 +83,7 @@ internal sealed class ReplicatedLog
     /// <summary>Commits the joint configuration and then the target alone, each as the first entry of a new term.</summary>
     public async Task<Outcome<NotePlace>> ReconfigureAsync(Roster target)
     {
-        while (Reconfiguration.NextStep(await Tree.ConfigurationsAtAsync(Replica.LastCommitted), target) is { } next)
+        while (JointConsensus.NextStep(await Tree.VoterSetsAtAsync(Replica.LastCommitted), target) is { } next)
         {
             var step = await ElectAsync(Replica.LastCommitted, next);
             if (step.Refusal is { } refusal)
@@ -96,10 +96,10 @@ internal sealed class ReplicatedLog
     /// <summary>
     /// Reads these nodes' logs; a leader also catches them up, voters or not. Returns the log state of each node that answered.
     /// </summary>
-    public async Task<List<HolderFile>> SyncAsync(ImmutableArray<NodeId> nodes)
+    public async Task<List<HolderFile>> CatchUpFollowersAsync(ImmutableArray<NodeId> nodes)
     {
         _replicator.AddLearners(nodes);
-        var round = _replicator.Sync(nodes);
+        var round = _replicator.SyncFollowers(nodes);
         await round.All;
         return round.Answered;
     }
@@ -107,18 +107,18 @@ internal sealed class ReplicatedLog
     /// <summary>
     /// Asks all nodes for a ledger that the database doesn't know, until one has it or most of the key's nodes have none.
     /// </summary>
-    public async Task<FanOut> DiscoverAsync(ImmutableArray<NodeId> holders)
+    public async Task<NodeFanOut> FindExistingLogAsync(ImmutableArray<NodeId> holders)
     {
         _replicator.StepDown();
         var keys = Replica.State.SealKeys;
-        var round = _replicator.Sync(holders.Union(await _host.NodesAsync()));
-        await round.UntilAsync(files => Exists || IsMajority(holders.Count(node => HasAnswered(node, files)), holders.Length));
-        await round.UntilAsync(_ => Exists).EndsWithinAsync(StragglerTimeout, _time, CancellationToken.None);
+        var round = _replicator.SyncFollowers(holders.Union(await _host.NodesAsync()));
+        await round.WaitForAnswersAsync(files => Exists || IsMajority(holders.Count(node => HasAnswered(node, files)), holders.Length));
+        await round.WaitForAnswersAsync(_ => Exists).EndsWithinAsync(StragglerTimeout, _time, CancellationToken.None);
         if (Exists || keys == Replica.State.SealKeys)
             return round;
 
         // A MAC key was recovered in this round, so nodes' logs that were rejected may verify now.
-        return await DiscoverAsync(holders);
+        return await FindExistingLogAsync(holders);
 
         bool HasAnswered(NodeId node, List<HolderFile> files) => files.Exists(file => file.Node == node) || round.IsLegacyEnclave(node);
     }
@@ -128,29 +128,36 @@ internal sealed class ReplicatedLog
     {
         var predecessor = Replica.LastEntry;
         var candidacy = BeginElection(holders);
-        var round = _replicator.Sync(holders);
-        if (!await round.UntilAsync(files => IsMajority(files.Count, holders.Length)))
+        var round = _replicator.SyncFollowers(holders);
+        if (!await round.WaitForAnswersAsync(files => IsMajority(files.Count, holders.Length)))
             return LedgerRefusals.NoMajority(_host.Origin.Name, holders, round.Answered.Select(file => file.Node));
         await round.All.EndsWithinAsync(StragglerTimeout, _time, CancellationToken.None);
-        return await BeginTermAsync(candidacy, predecessor, [Reconfiguration.Target(holders, round.Answered, [])], isBootstrap: true);
+        return await BeginTermAsync(
+            candidacy,
+            predecessor,
+            [JointConsensus.TargetConfiguration(holders, round.Answered, [])],
+            isBootstrap: true
+        );
     }
 
     /// <summary>
-    /// Accepts nodes' logs without valid MACs, on the operator's order. While a voter with a verified log answers, only the key's nodes
-    /// that a bootstrap left out are trusted, so a forging voter stays excluded.
+    /// Accepts nodes' logs without valid MACs, on the operator's order. While a voter with a verified log answers, this applies only to
+    /// non-voting nodes that hold the key, so a voter that forges records stays excluded.
     /// </summary>
-    public async Task TrustUnverifiedAsync()
+    public async Task AcceptLogsWithoutMacsAsync()
     {
         if (UnverifiedNodes.IsEmpty)
             return;
-        var configurations = await Tree.ConfigurationsAtAsync(Replica.LastEntry);
+        var configurations = await Tree.VoterSetsAtAsync(Replica.LastEntry);
         var voters = configurations.SelectMany(configuration => configuration.Seats).Where(voter => voter.Label != 0).ToList();
         var votingNodes = voters.Select(voter => voter.Node).Distinct().ToList();
-        var round = _replicator.Sync(votingNodes);
-        var isAnyVoterLeft = await round.UntilAsync(files => files.Exists(file => voters.Exists(voter => IsFileOf(voter, file))));
+        var round = _replicator.SyncFollowers(votingNodes);
+        var isAnyVoterLeft = await round.WaitForAnswersAsync(files =>
+            files.Exists(file => voters.Exists(voter => IsLogOfVoter(voter, file)))
+        );
         var holders = await _host.HoldersAsync();
         var canVerify = isAnyVoterLeft && !Replica.State.SealKeys.IsEmpty;
-        await _replicator.SyncWithoutVerifyingAsync(
+        await _replicator.SyncWithoutMacCheckAsync(
             canVerify ? [.. UnverifiedNodes.Intersect(holders).Except(votingNodes)] : UnverifiedNodes
         );
     }
@@ -159,7 +166,7 @@ internal sealed class ReplicatedLog
     private async Task<Outcome<NotePlace>> ReadMajorityAsync()
     {
         var newest = Replica.LastEntry;
-        var configurations = await Tree.ConfigurationsAtAsync(newest);
+        var configurations = await Tree.VoterSetsAtAsync(newest);
         var keys = Replica.State.SealKeys;
 
         // A restored database may name voters that are long gone, so the first read, and the one after a failure, ask all nodes.
@@ -167,12 +174,12 @@ internal sealed class ReplicatedLog
         var nodes = NodesOf(configurations);
         if (asksAll)
             nodes = nodes.Union(await _host.NodesAsync());
-        var round = _replicator.Sync(nodes);
-        _knowsVoters = await round.UntilAsync(async files =>
+        var round = _replicator.SyncFollowers(nodes);
+        _knowsVoters = await round.WaitForAnswersAsync(async files =>
         {
-            // Each answer may bring a newer entry, and with it other voters.
+            // Each node's answer may bring a newer log entry with another voter configuration, so the quorum is recomputed.
             newest = Replica.LastEntry;
-            configurations = await Tree.ConfigurationsAtAsync(newest);
+            configurations = await Tree.VoterSetsAtAsync(newest);
             return HasQuorum(configurations, files, _ => true);
         });
         if (_knowsVoters)
@@ -190,10 +197,10 @@ internal sealed class ReplicatedLog
     // Raft's RequestVote: a node votes by storing the candidate's claim of the term.
     private async Task<Outcome<NotePlace>> ElectAsync(NotePlace predecessor, ImmutableArray<Roster> next)
     {
-        var current = await Tree.ConfigurationsAtAsync(predecessor);
+        var current = await Tree.VoterSetsAtAsync(predecessor);
         var candidacy = BeginElection(NodesOf([.. current, .. next]));
-        var round = _replicator.Sync(candidacy.Followers);
-        if (!await round.UntilAsync(files => HasSteppedDown || HasQuorum(current, files, file => file.Term == candidacy.Term)))
+        var round = _replicator.SyncFollowers(candidacy.Followers);
+        if (!await round.WaitForAnswersAsync(files => HasSteppedDown || HasQuorum(current, files, file => file.Term == candidacy.Term)))
             return NoMajority(current, round);
         return await BeginTermAsync(candidacy, predecessor, next, isBootstrap: false);
     }
@@ -202,7 +209,7 @@ internal sealed class ReplicatedLog
     {
         Replica.BeginElection(LogOrder.NextTerm(Replica.CurrentTerm, _time.GetUtcNow(), RandomIds.NextMark()));
         var candidacy = new Leadership(Replica.CurrentTerm, [.. nodes], LastEntry: null);
-        _replicator.Lead(candidacy);
+        _replicator.SetLeadership(candidacy);
         return candidacy;
     }
 
@@ -214,7 +221,7 @@ internal sealed class ReplicatedLog
         bool isBootstrap
     )
     {
-        var previous = predecessor == NotePlace.Start ? null : await Tree.TermOfAsync(predecessor);
+        var previous = predecessor == NotePlace.Start ? null : await Tree.FirstEntryOfTermAsync(predecessor);
 
         // Raft's election restriction: if a voter had a newer entry, this term would cut that entry off.
         if (HasSteppedDown || Replica.LastEntry != predecessor)
@@ -234,17 +241,17 @@ internal sealed class ReplicatedLog
     // Raft's AppendEntries: replicates the log up to the last entry, and waits until the commit rule holds.
     private async Task<Outcome<NotePlace>> CommitAsync(Leadership leadership, NotePlace last)
     {
-        _replicator.Lead(leadership with { LastEntry = last });
-        var configurations = await Tree.ConfigurationsAtAsync(last);
-        var round = _replicator.Sync(NodesOf(configurations));
-        await round.UntilAsync(files => HasSteppedDown || IsCommitted(last, configurations, files));
+        _replicator.SetLeadership(leadership with { LastEntry = last });
+        var configurations = await Tree.VoterSetsAtAsync(last);
+        var round = _replicator.SyncFollowers(NodesOf(configurations));
+        await round.WaitForAnswersAsync(files => HasSteppedDown || IsCommitted(last, configurations, files));
         if (Replica.TryCommit(last, configurations, round.Answered))
             return last;
         return HasSteppedDown ? LedgerRefusals.Stale : NoMajority(configurations, round);
     }
 
-    private Refusal NoMajority(ImmutableArray<Roster> configurations, FanOut round) =>
+    private Refusal NoMajority(ImmutableArray<Roster> configurations, NodeFanOut round) =>
         UnverifiedNodes.Intersect(NodesOf(configurations)).ToList() is [var node, ..]
-            ? LedgerRefusals.Unverified(_host.Origin.Name, node)
+            ? LedgerRefusals.LogFailsMacCheck(_host.Origin.Name, node)
             : LedgerRefusals.NoMajority(_host.Origin.Name, configurations, round);
 }

@@ -3,7 +3,7 @@ using VaultGrid.Grains.Approvals;
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>Withholds a deferred nonce while the payment would spend deposits that are frozen, or not cleared by screening.</summary>
-internal sealed class HeldFundsCheck(WalletRequests requests, DepositGate gate) : IPaymentCheck
+internal sealed class HeldFundsCheck(WalletSigningRequests requests, DepositGate gate) : IPaymentCheck
 {
     public async Task<Refusal?> BeforeSigningAsync(SigningCandidate candidate, CancellationToken cancellationToken)
     {

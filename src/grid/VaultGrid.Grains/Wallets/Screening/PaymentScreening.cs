@@ -11,7 +11,7 @@ internal sealed class PaymentScreening(
     ScreeningDesk desk,
     IChainAccount onChain,
     AccountState state,
-    AccountTerms accountTerms,
+    AccountPolicyReader accountTerms,
     TimeProvider time
 )
 {
@@ -64,7 +64,7 @@ internal sealed class PaymentScreening(
     /// <summary>Opens these payments' screening cases, or reads their verdicts. Returns true if any screening changed.</summary>
     public async Task<bool> ReadAsync(IEnumerable<Payment> payments, CancellationToken cancellationToken)
     {
-        if (payments.Where(ScreenedPayments.IsOpen).ToList() is not [_, ..] open)
+        if (payments.Where(ScreenedPayments.NeedsVerdictToSign).ToList() is not [_, ..] open)
             return false;
         var stored = (await desk.Store.FindAsync(open.Select(payment => payment.Screening!.Id), cancellationToken)).ToDictionary(one =>
             one.Screening.Id
@@ -80,7 +80,9 @@ internal sealed class PaymentScreening(
                 if (standing is not null && Progress(standing) != Progress(payment.Screening!))
                     changes.Add(
                         (payment.Id, current =>
-                            ScreenedPayments.IsOpen(current) && current.Screening!.Id == standing.Id ? current.Screened(standing) : current
+                            ScreenedPayments.NeedsVerdictToSign(current) && current.Screening!.Id == standing.Id
+                                ? current.Screened(standing)
+                                : current
                         )
                     );
             }
@@ -142,7 +144,7 @@ internal sealed class PaymentScreening(
                 Clusters = terms.Key.Clusters,
                 Effects = payment.Batch?.Carrier is null
                     ? payment.Effects
-                    : [.. state.WithPayouts(payment).SelectMany(payout => payout.Effects)],
+                    : [.. state.PaymentsSharingTransaction(payment).SelectMany(payout => payout.Effects)],
                 Account = payment.Account,
                 Payment = payment.Id,
                 Purpose = payment.Purpose,

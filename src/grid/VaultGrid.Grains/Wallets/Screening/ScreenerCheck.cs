@@ -1,7 +1,7 @@
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>Withholds a deferred nonce until the screener that the policy requires has recently cleared the payment.</summary>
-internal sealed class ScreenerCheck(WalletRequests requests, PaymentScreening screening) : IPaymentCheck
+internal sealed class ScreenerCheck(WalletSigningRequests requests, PaymentScreening screening) : IPaymentCheck
 {
     public async Task<Refusal?> BeforeSigningAsync(SigningCandidate candidate, CancellationToken cancellationToken)
     {

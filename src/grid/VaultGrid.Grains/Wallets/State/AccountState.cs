@@ -14,7 +14,7 @@ internal sealed partial class AccountState(IWalletStore store, WalletAccount acc
     private const int MaxCommitAttempts = 8;
 
     private readonly GrainLock _lock = new();
-    private readonly IdLookups _lookups = new(store, account.Name);
+    private readonly UnusedPaymentIdCache _lookups = new(store, account.Name);
     private readonly SharedCall<bool> _versionCheck = new();
     private PaymentsUnderWay _underWay = new([]);
     private Task<WalletAccount?>? _committing;
@@ -25,7 +25,9 @@ internal sealed partial class AccountState(IWalletStore store, WalletAccount acc
     /// <summary>This activation's copy of the replicated log. Every commit stores the copy, and every reload replaces it.</summary>
     public LedgerReplica Replica { get; private set; } = new(account.Ledger ?? new());
 
-    /// <summary>Rises with each reload or replay of the account. A decision from an earlier generation may be stale.</summary>
+    /// <summary>
+    /// A counter that rises with each reload or ledger replay of the account. A decision from an earlier generation may be stale.
+    /// </summary>
     public long Generation { get; private set; }
 
     /// <summary>The hashes of payments' first transactions that were signed since the last reload, and are not in the ledger yet.</summary>
@@ -44,25 +46,27 @@ internal sealed partial class AccountState(IWalletStore store, WalletAccount acc
 
     public SameAddressAccounts Siblings => field ??= new SameAddressAccounts(store, this);
 
-    private GroupCommit Groups => field ??= new(_lock, CommitGroupAsync, id => FindUnderWay(id)?.Batch?.Carrier is not null);
+    private GroupCommit Groups => field ??= new(_lock, CommitGroupAsync, id => FindInFlightPayment(id)?.Batch?.Carrier is not null);
 
-    /// <summary>False once the replica was replaced by a reload, or a failed commit has made it doubtful.</summary>
-    public bool Has(LedgerReplica replica) => _isCurrent && Replica == replica;
+    /// <summary>
+    /// True if this log replica is still the account's current one: no reload has replaced it, and no database commit has failed.
+    /// </summary>
+    public bool IsCurrentReplica(LedgerReplica replica) => _isCurrent && Replica == replica;
 
-    public bool IsUnderWay(Payment payment) => _underWay.ById.ContainsKey(payment.Id);
+    public bool IsPaymentInFlight(Payment payment) => _underWay.ById.ContainsKey(payment.Id);
 
-    public Payment? FindUnderWay(string id) => _underWay.ById.GetValueOrDefault(id);
+    public Payment? FindInFlightPayment(string id) => _underWay.ById.GetValueOrDefault(id);
 
     /// <summary>A payment together with the batch payouts that share its transaction.</summary>
-    public IEnumerable<Payment> WithPayouts(Payment payment) =>
+    public IEnumerable<Payment> PaymentsSharingTransaction(Payment payment) =>
         payment.Batch?.Carrier is null ? [payment] : _underWay.ById.Values.Where(payout => payout.Batch == payment.Batch);
 
     /// <summary>The payments whose nonces or coins an order of this caller must not use.</summary>
-    public IEnumerable<Payment> Holding(string? caller = null) => UnderWay.Concat(Siblings.Holding(caller));
+    public IEnumerable<Payment> PaymentsReservingFunds(string? caller = null) => UnderWay.Concat(Siblings.PaymentsReservingFunds(caller));
 
-    /// <summary>The payments that have reserved this nonce or a higher one against an order of this caller.</summary>
-    public IEnumerable<Payment> HoldingFrom(ulong nonce, string? caller = null) =>
-        _underWay.From(nonce).Concat(Siblings.Holding(caller)).Where(payment => payment.Nonce >= nonce);
+    /// <summary>The unfinished payments with this nonce or a higher one, which a new order of this caller must not reuse.</summary>
+    public IEnumerable<Payment> PaymentsFromNonce(ulong nonce, string? caller = null) =>
+        _underWay.From(nonce).Concat(Siblings.PaymentsReservingFunds(caller)).Where(payment => payment.Nonce >= nonce);
 
     /// <summary>Reloads the account if the database has another version.</summary>
     public Task RefreshAsync() =>
@@ -76,25 +80,25 @@ internal sealed partial class AccountState(IWalletStore store, WalletAccount acc
     /// <summary>Like <see cref="RefreshAsync"/>, but waits for the lock only if the stored version differs.</summary>
     public async Task EnsureCurrentAsync()
     {
-        var isStored = await _versionCheck.RunAsync(IsVersionStoredAsync, Freshness.StartedAfterNow);
+        var isStored = await _versionCheck.RunAsync(MatchesDatabaseVersionAsync, Freshness.StartedAfterNow);
         if (!isStored || !_isCurrent)
             await RefreshAsync();
     }
 
     /// <summary>Finds a payment, finished or not.</summary>
     public async ValueTask<Payment?> FindAsync(string id) =>
-        _isCurrent && FindUnderWay(id) is { } known ? known : await store.FindPaymentAsync(Account.Name, id, CancellationToken.None);
+        _isCurrent && FindInFlightPayment(id) is { } known ? known : await store.FindPaymentAsync(Account.Name, id, CancellationToken.None);
 
     /// <summary>Finds the payment of an order's id, and remembers a miss so that <see cref="AddAsync"/> needs no second query.</summary>
-    public async ValueTask<Payment?> FindOrderedAsync(string id)
+    public async ValueTask<Payment?> FindByOrderIdAsync(string id)
     {
-        var found = _isCurrent && FindUnderWay(id) is { } known ? known : await _lookups.AskAsync(id);
+        var found = _isCurrent && FindInFlightPayment(id) is { } known ? known : await _lookups.QueryAndCacheAsync(id);
         return found?.Id == id ? found : null;
     }
 
     /// <summary>Finds a payment by its id, ignoring letter case.</summary>
-    public async ValueTask<Payment?> FindInAnyCaseAsync(string id) =>
-        FindUnderWay(id) ?? await store.FindPaymentInAnyCaseAsync(Account.Name, id, CancellationToken.None);
+    public async ValueTask<Payment?> FindIgnoringCaseAsync(string id) =>
+        FindInFlightPayment(id) ?? await store.FindPaymentInAnyCaseAsync(Account.Name, id, CancellationToken.None);
 
     /// <summary>Rereads a payment that the running command has already found.</summary>
     public async ValueTask<Payment> GetAsync(string id) => (await FindAsync(id)).StillStored();
@@ -104,7 +108,7 @@ internal sealed partial class AccountState(IWalletStore store, WalletAccount acc
         store.ListPaymentsAsync(Account.Name, below, limit, CancellationToken.None);
 
     /// <summary>Lists the finished payments that were mined in this block or a later one.</summary>
-    public Task<IReadOnlyList<Payment>> ListEndedFromAsync(ulong block) =>
+    public Task<IReadOnlyList<Payment>> ListFinishedSinceBlockAsync(ulong block) =>
         store.ListEndedFromAsync(Account.Name, block, CancellationToken.None);
 
     /// <summary>Finds dropped payments, and skips each whose id has been ordered again.</summary>
@@ -121,12 +125,12 @@ internal sealed partial class AccountState(IWalletStore store, WalletAccount acc
     }
 
     /// <summary>
-    /// Reads the payments' final states that the ledger lacks. Takes the lock, since the replica lists each before it is stored.
+    /// Reads the payments' final states that the ledger lacks. Takes the lock, to wait for a database commit that is still storing them.
     /// </summary>
     public Task<UnloggedFinalStates> ReadUnloggedFinalStatesAsync() =>
         _lock.TakeAsync(async () =>
         {
-            var numbers = Replica.State.NextFinalStates().ToImmutableArray();
+            var numbers = Replica.State.NextFinalPaymentsToAppend().ToImmutableArray();
             var payments = new List<Payment>();
             foreach (var run in numbers)
                 payments.AddRange((await ListAsync((long)run.Last + 1, (int)(run.Last - run.First + 1))).Reverse());
@@ -141,7 +145,7 @@ internal sealed partial class AccountState(IWalletStore store, WalletAccount acc
     public Task<Outcome<Payment>> AddAsync(string id, Func<Outcome<Payment>> build) =>
         Groups.EnqueueAsync<Outcome<Payment>>(
             [id],
-            () => _lookups.RecallAsync(id),
+            () => _lookups.QueryUnlessCachedAsync(id),
             known =>
             {
                 if (known is not null && known.Id != id)
@@ -161,8 +165,8 @@ internal sealed partial class AccountState(IWalletStore store, WalletAccount acc
                 return (WalletNames.Twin(id, known.Id), null);
             if (!build(known).Is(out var built, out var refusal))
                 return (refusal, null);
-            var payment = CommitRules.Stamped(built, time);
-            return (payment, ChangeOf([payment]));
+            var payment = PaymentCommitRules.WithTimestamp(built, time);
+            return (payment, BuildCommit([payment]));
         });
 
     /// <summary>Applies a change to the current version of a payment, unless the payment has finished.</summary>
@@ -176,7 +180,7 @@ internal sealed partial class AccountState(IWalletStore store, WalletAccount acc
                 var changed = before.UnlessEnded(change);
                 if (changed == before)
                     return (before, []);
-                var after = Transition(before, changed);
+                var after = TransitionPayment(before, changed);
                 return (after, [after]);
             }
         );
@@ -198,11 +202,11 @@ internal sealed partial class AccountState(IWalletStore store, WalletAccount acc
         {
             var changed =
                 from change in changes
-                let before = FindUnderWay(change.Id)
+                let before = FindInFlightPayment(change.Id)
                 where before is not null
                 let after = change.Change(before)
                 where after != before
-                select Transition(before, after);
+                select TransitionPayment(before, after);
             return [.. changed];
         });
 
@@ -211,39 +215,39 @@ internal sealed partial class AccountState(IWalletStore store, WalletAccount acc
         TransactAsync(() => Task.FromResult<(bool, AccountChange?)>((true, new(change(Account), []))));
 
     /// <summary>Stores only the replica of the log. Returns false if that replica is outdated.</summary>
-    public Task<bool> SaveAsync(LedgerReplica replica) =>
-        _lock.TakeAsync(() => Has(replica) ? TryCommitAsync(new(Account, [])) : Task.FromResult(false));
+    public Task<bool> SaveReplicaAsync(LedgerReplica replica) =>
+        _lock.TakeAsync(() => IsCurrentReplica(replica) ? TryCommitAsync(new(Account, [])) : Task.FromResult(false));
 
     /// <summary>Decides on a change under the lock and commits it. After a version conflict, reloads and decides again.</summary>
     public Task<T> TransactAsync<T>(Func<Task<(T Answer, AccountChange? Change)>> decide) =>
         _lock.TakeAsync(() => CommitWithRetriesAsync(decide));
 
     /// <summary>Runs a replay of ledger entries under the lock. A replay gets one attempt to commit.</summary>
-    public Task<T> ReplayAsync<T>(Func<ReplayAccess, Task<T>> replay) => _lock.TakeAsync(() => replay(new(this)));
+    public Task<T> ReplayAsync<T>(Func<LedgerReplayHandle, Task<T>> replay) => _lock.TakeAsync(() => replay(new(this)));
 
     /// <summary>Tells the running commands that their decisions may be stale.</summary>
-    public void AdvanceGeneration() => Generation++;
+    public void InvalidateRunningCommands() => Generation++;
 
     /// <summary>The commit that stores these payments, with the account's counters brought up to date.</summary>
-    public AccountChange ChangeOf(IReadOnlyList<Payment> payments) =>
-        new(payments.Aggregate(Account, (next, payment) => CommitRules.AccountAfter(next, payment, time)), payments);
+    public AccountChange BuildCommit(IReadOnlyList<Payment> payments) =>
+        new(payments.Aggregate(Account, (next, payment) => PaymentCommitRules.UpdateAccountCounters(next, payment, time)), payments);
 
     /// <summary>
-    /// Timestamps a changed payment. A transition that the table of phases lacks causes a warning but is still stored: it may record a
-    /// signature or a block, which no refusal would undo.
+    /// Timestamps a changed payment. A transition that the payment state machine doesn't allow causes a warning but is still stored: it may
+    /// record a signature or a block, which no refusal would undo.
     /// </summary>
-    public Payment Transition(Payment before, Payment after, bool isRecovery = false)
+    public Payment TransitionPayment(Payment before, Payment after, bool isRecovery = false)
     {
         if (!PaymentMoves.IsListed(before.Phase(), after.Phase(), isRecovery))
             LogUnlistedMove(logger, after.Id, after.Account, before.Phase(), after.Phase());
-        return CommitRules.Stamped(after, time);
+        return PaymentCommitRules.WithTimestamp(after, time);
     }
 
     private Task<bool> CommitGroupAsync(Func<Task<IEnumerable<Func<Payment[]>>>> readGroup) =>
-        CommitWithRetriesAsync<bool>(async () => (true, DryRun(await readGroup())));
+        CommitWithRetriesAsync<bool>(async () => (true, DryRunChanges(await readGroup())));
 
-    // Each decision sees the earlier ones. All are rolled back within the same turn, so no other call reads uncommitted state.
-    private AccountChange DryRun(IEnumerable<Func<Payment[]>> decisions)
+    // Applies a group commit's changes in memory, each on top of the last, then undoes them before any other call can see them.
+    private AccountChange DryRunChanges(IEnumerable<Func<Payment[]>> decisions)
     {
         var stored = Account;
         var changes = new List<(Payment? Before, Payment After)>();
@@ -251,9 +255,9 @@ internal sealed partial class AccountState(IWalletStore store, WalletAccount acc
         {
             foreach (var payment in decisions.SelectMany(decide => decide()))
             {
-                changes.Add((FindUnderWay(payment.Id), payment));
+                changes.Add((FindInFlightPayment(payment.Id), payment));
                 _underWay.Put(payment);
-                Account = CommitRules.AccountAfter(Account, payment, time);
+                Account = PaymentCommitRules.UpdateAccountCounters(Account, payment, time);
             }
 
             return new(Account, [.. changes.Select(change => change.After)]);
@@ -289,17 +293,17 @@ internal sealed partial class AccountState(IWalletStore store, WalletAccount acc
 
     private async Task<bool> TryCommitAsync(AccountChange change)
     {
-        var changed = CommitRules.WithSharingPayouts([.. change.Payments], _underWay.ById.Values);
+        var changed = PaymentCommitRules.PropagateToBatchPayouts([.. change.Payments], _underWay.ById.Values);
         var now = time.GetUtcNow();
 
         // A dropped payment's event is deferred until the ledger has the drop, since a backend may refund on that event.
         var published = await FindDroppedAsync(Account.Untold.Except(change.Account.Untold));
         var isDeferred = changed.ToLookup(payment => payment.IsDroppedOrder() && !change.Noted.Contains(payment.Id));
-        var next = CommitRules.WithDeferredDrops(change.Account, changed, isDeferred[true]) with
+        var next = PaymentCommitRules.WithPendingDropEvents(change.Account, changed, isDeferred[true]) with
         {
             EventVersion = Math.Max(Account.EventVersion + 1, now.ToUnixTimeMilliseconds()),
         };
-        change = WithReplica(change with { Account = next, Payments = changed });
+        change = AddReplicaToCommit(change with { Account = next, Payments = changed });
         var events = WalletEvents.Of(Account, change.Account, _underWay.ById, [.. isDeferred[false], .. published], now);
         WalletAccount? stored = null;
         try
@@ -320,7 +324,7 @@ internal sealed partial class AccountState(IWalletStore store, WalletAccount acc
         Replica.MarkSaved(change.Notes.Select(entry => entry.Place));
         foreach (var payment in changed)
         {
-            TrackSignature(payment);
+            TrackUnloggedSignature(payment);
             _lookups.Forget(payment.Id);
             _underWay.Put(payment);
         }
@@ -328,14 +332,14 @@ internal sealed partial class AccountState(IWalletStore store, WalletAccount acc
         return true;
     }
 
-    private AccountChange WithReplica(AccountChange change)
+    private AccountChange AddReplicaToCommit(AccountChange change)
     {
         if (Account.Parent is not null)
             return change;
-        Replica.TrackPayments(change.Payments, change.Noted, _underWay.ById);
+        Replica.TrackUnloggedPayments(change.Payments, change.Noted, _underWay.ById);
         var hasNewKey = change.Account.Key != Account.Key;
         if (hasNewKey)
-            Replica.BeginKeyMove();
+            Replica.BeginAccountKeyChange();
         return change with
         {
             Account = change.Account with { Ledger = Replica.State },
@@ -344,17 +348,17 @@ internal sealed partial class AccountState(IWalletStore store, WalletAccount acc
         };
     }
 
-    private void TrackSignature(Payment next)
+    private void TrackUnloggedSignature(Payment next)
     {
         if (next.Versions[0].Hash is not { } hash)
             return;
         if (next.State != PaymentState.AwaitsNode)
             UnloggedHashes.Remove(hash);
-        else if (FindUnderWay(next.Id) is { State: PaymentState.AwaitsSignature })
+        else if (FindInFlightPayment(next.Id) is { State: PaymentState.AwaitsSignature })
             UnloggedHashes.Add(hash);
     }
 
-    private async Task<bool> IsVersionStoredAsync()
+    private async Task<bool> MatchesDatabaseVersionAsync()
     {
         var known = Account.Version;
         var stored = await store.FindVersionAsync(Account.Name, CancellationToken.None);
@@ -363,7 +367,7 @@ internal sealed partial class AccountState(IWalletStore store, WalletAccount acc
         if (_committing is not { } own)
             return false;
 
-        // The database may show this activation's own commit before acknowledging it.
+        // The newer row version may be from this activation's own commit, which the database has not acknowledged yet.
         await Task.WhenAny(own);
         return own.IsCompletedSuccessfully && await own is { } written && written.Version == stored;
     }
@@ -379,7 +383,7 @@ internal sealed partial class AccountState(IWalletStore store, WalletAccount acc
         Replica = new LedgerReplica(stored.Ledger ?? new());
         UnloggedHashes.Clear();
         _lookups.Clear();
-        AdvanceGeneration();
+        InvalidateRunningCommands();
         _underWay = new PaymentsUnderWay(payments);
         _isCurrent = true;
     }
@@ -391,8 +395,8 @@ internal sealed partial class AccountState(IWalletStore store, WalletAccount acc
     )]
     private static partial void LogUnlistedMove(ILogger logger, string payment, string account, PaymentPhase from, PaymentPhase to);
 
-    /// <summary>The operations that a replay may use while it holds the account's lock.</summary>
-    internal sealed class ReplayAccess(AccountState state)
+    /// <summary>The operations that a ledger replay may use while it holds the account's lock.</summary>
+    internal sealed class LedgerReplayHandle(AccountState state)
     {
         public Task LoadAsync() => state.LoadAsync();
 

@@ -15,7 +15,9 @@ internal sealed class GroupCommit(GrainLock accountLock, GroupCommit.Committer c
 
     private readonly List<QueuedChange> _queue = [];
 
-    /// <summary>Reads a group of decisions, runs them and stores their payments; all of that again after a version conflict.</summary>
+    /// <summary>
+    /// Computes a group of queued payment changes and stores them in one database commit. Starts over after a version conflict.
+    /// </summary>
     public delegate Task Committer(Func<Task<IEnumerable<Func<Payment[]>>>> readGroup);
 
     public Task EnqueueAsync(IEnumerable<string> ids, Func<Payment[]> decide) => EnqueueAsync(ids, () => default, _ => (true, decide()));
@@ -58,7 +60,7 @@ internal sealed class GroupCommit(GrainLock accountLock, GroupCommit.Committer c
         group.ForEach(change => change.Commit = committing);
     }
 
-    // A payment changes once per commit, so that each state gets its event. Payouts that share a transaction change each other.
+    // A group commit changes each payment at most once, so that each state gets its event. A batch's shared transaction ends the group.
     private List<QueuedChange> NextGroup()
     {
         var group = new List<QueuedChange>();
@@ -83,7 +85,7 @@ internal sealed class GroupCommit(GrainLock accountLock, GroupCommit.Committer c
         /// <summary>The commit of this change's group; null until that commit has succeeded or failed.</summary>
         public Task? Commit { get; set; }
 
-        /// <summary>The exception that this decision threw. The other changes of the group are still stored.</summary>
+        /// <summary>The exception that this queued change threw. The other changes of the group commit are still stored.</summary>
         public ExceptionDispatchInfo? Fault { get; private set; }
 
         public async ValueTask ReadAsync() => _found = await read();

@@ -16,7 +16,7 @@ internal sealed class SameAddressAccounts(IWalletStore store, AccountState state
         _siblings.SelectMany(sibling => sibling.UnderWay).Where(payment => payment.LastSigned() is not null);
 
     /// <summary>
-    /// True if an account has proved that it controls its address: its key is in the grid, or it has submitted a signature.
+    /// True if an account has proved that it controls its address: the enclaves hold its key, or it has submitted a signature.
     /// </summary>
     public static bool HasProvenKeyOwnership(WalletAccount account, IEnumerable<Payment> underWay) =>
         account is { Key: not null } or { FinalBlock: not null } or { FinalNonces: > 0 }
@@ -29,7 +29,7 @@ internal sealed class SameAddressAccounts(IWalletStore store, AccountState state
     /// The payments of other accounts with this address whose nonces or coins this account must not use: those of the same callers, and all
     /// if both accounts have proved the key. Merely claiming an address thus neither blocks nor reveals others' payments.
     /// </summary>
-    public IEnumerable<Payment> Holding(string? caller)
+    public IEnumerable<Payment> PaymentsReservingFunds(string? caller)
     {
         if (!Exist)
             return [];
@@ -43,10 +43,10 @@ internal sealed class SameAddressAccounts(IWalletStore store, AccountState state
     }
 
     /// <summary>Refuses a submitted transaction if another account with this address has that transaction or its nonce.</summary>
-    public async Task<Refusal?> AdmitAsync(Payment payment, string hash)
+    public async Task<Refusal?> RefuseDuplicateTransactionAsync(Payment payment, string hash)
     {
         await RefreshAsync();
-        var isKnown = Signed.Any(other => Has(other, hash));
+        var isKnown = Signed.Any(other => HasTransactionHash(other, hash));
         var isFirstInLine = payment is { Nonce: not null, State: PaymentState.AwaitsSignature };
         if (!isKnown && isFirstInLine && Signed.Any(other => other.Nonce == payment.Nonce))
         {
@@ -59,7 +59,7 @@ internal sealed class SameAddressAccounts(IWalletStore store, AccountState state
 
         if (!isKnown)
         {
-            var isClaimed = await ClaimAsync(payment, hash);
+            var isClaimed = await ClaimTransactionAsync(payment, hash);
             if (isClaimed)
                 return null;
         }
@@ -72,9 +72,9 @@ internal sealed class SameAddressAccounts(IWalletStore store, AccountState state
     }
 
     /// <summary>Records a transaction as this account's. Returns false if another account with this address has claimed it.</summary>
-    public async Task<bool> ClaimAsync(Payment payment, string hash)
+    public async Task<bool> ClaimTransactionAsync(Payment payment, string hash)
     {
-        // Payments that ended before transactions were recorded by hash are only in their account's history.
+        // Old payments are missing from the index of transaction hashes, so the other accounts' recent payments are searched too.
         foreach (var (account, _) in _siblings)
         {
             if (payment.Nonce is { } nonce ? account.FinalNonces <= nonce : payment.State != PaymentState.Unknown)
@@ -104,7 +104,7 @@ internal sealed class SameAddressAccounts(IWalletStore store, AccountState state
         return true;
     }
 
-    private static bool Has(Payment payment, string hash) => payment.Versions.Any(version => version.Hash == hash);
+    private static bool HasTransactionHash(Payment payment, string hash) => payment.Versions.Any(version => version.Hash == hash);
 
     private sealed record Sibling(WalletAccount Account, IReadOnlyList<Payment> UnderWay);
 
@@ -112,11 +112,11 @@ internal sealed class SameAddressAccounts(IWalletStore store, AccountState state
     /// True if another account with this address has this payment's nonce. Called after the nonce is stored, so at least one of two racing
     /// accounts notices.
     /// </summary>
-    public async Task<bool> HaveNonceOfAsync(Payment payment)
+    public async Task<bool> IsNonceTakenAsync(Payment payment)
     {
         if (!Exist || payment.Nonce is null)
             return false;
         await RefreshAsync();
-        return Holding(payment.Caller).Any(other => other.Nonce == payment.Nonce);
+        return PaymentsReservingFunds(payment.Caller).Any(other => other.Nonce == payment.Nonce);
     }
 }

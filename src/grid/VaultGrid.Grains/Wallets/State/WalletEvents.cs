@@ -61,7 +61,7 @@ internal static class WalletEvents
     {
         if (after.State == PaymentState.Dropped)
         {
-            yield return $"payment.{after.FateOfDropped().Name()}";
+            yield return $"payment.{after.DropKind().Name()}";
             yield break;
         }
 

@@ -33,5 +33,5 @@ internal sealed record SweepStores(IWalletStore Wallet, ISweepStore Sweeps, IDep
 /// <summary>Opens a chain's way of sweeping deposits. Every <see cref="ChainLink"/> implements it.</summary>
 internal interface ISweepFactory
 {
-    ISweepChain OpenSweeps(SweepTerms terms, SweepPayments payments, SweepStores stores, TimeProvider time);
+    ISweepChain CreateSweeper(SweepTerms terms, SweepPayments payments, SweepStores stores, TimeProvider time);
 }

@@ -49,7 +49,7 @@ internal sealed class SweepGrain(IWalletStore wallet, ISweepStore store, IDeposi
 
         await BlockOlderDustAsync(account, key, cancellationToken);
         var payments = new SweepPayments(GrainFactory, wallet);
-        var sweeps = ((ISweepFactory)chain).OpenSweeps(terms, payments, new SweepStores(wallet, store, deposits), time);
+        var sweeps = ((ISweepFactory)chain).CreateSweeper(terms, payments, new SweepStores(wallet, store, deposits), time);
         return new SweepPass(
             terms,
             sweeps,

@@ -1,5 +1,5 @@
 using VaultGrid.Client.Operations;
-using static VaultGrid.Client.Grains.TotalRedaction;
+using static VaultGrid.Client.Grains.SpendingLimitRedaction;
 using static VaultGrid.Client.Operations.Requirement;
 
 namespace VaultGrid.Client.Grains;

@@ -142,7 +142,7 @@ internal sealed class DepositScreening(IDepositStore store, IWalletStore account
             await store.Held.FindSweepAsync(deposit, cancellationToken) is { From: not null } sweep
             && await accounts.FindPaymentAsync(sweep.Payer, sweep.Id, cancellationToken) is { } transfer
         )
-            freeze = freeze.SweptBy(transfer);
+            freeze = freeze.WithSweepDestination(transfer);
         return deposit with { Freeze = freeze with { Revision = freeze.Revision + 1 } };
     }
 

@@ -12,24 +12,29 @@ namespace VaultGrid.Grains.Wallets;
 internal static class FrozenFunds
 {
     /// <summary>
-    /// Records the payee of a deposit's sweep on its freeze, which the ledger keeps even if the database loses the sweep.
+    /// Notes on a frozen deposit where it was swept to, so that the ledger knows where the funds are even if the database loses the sweep.
     /// </summary>
-    public static DepositFreeze SweptBy(this DepositFreeze freeze, Payment transfer) =>
+    public static DepositFreeze WithSweepDestination(this DepositFreeze freeze, Payment transfer) =>
         freeze with
         {
             SweptTo = transfer.To,
             IsSwept = transfer.State == PaymentState.Final,
         };
 
-    /// <summary>Where a frozen deposit is counted once a sweep or a Bitcoin payment has spent it.</summary>
-    public static string PlaceOfSpent(Movement deposit) => deposit.Freeze?.SweptTo ?? HeldPlaces.Own(deposit.Account);
+    /// <summary>
+    /// The address or account whose balance must cover a frozen deposit, after a sweep or a Bitcoin payment has spent that deposit.
+    /// </summary>
+    public static string LocationOfSpentDeposit(Movement deposit) => deposit.Freeze?.SweptTo ?? HeldPlaces.Own(deposit.Account);
 
     /// <summary>True if a final sweep had taken a frozen deposit to an address outside its account.</summary>
-    public static bool IsSweptOutOf(WalletAccount account, Movement deposit) =>
+    public static bool IsSweptOutOfAccount(WalletAccount account, Movement deposit) =>
         deposit.Freeze is { IsSwept: true, SweptTo: { } payee } && payee != account.Address;
 
-    /// <summary>Reads all that screening holds at an address, for each account that owns the address or gave it to a customer.</summary>
-    public static async Task<HeldDeposits> HeldAtAsync(
+    /// <summary>
+    /// Reads the deposit amounts that compliance screening blocks at an address, for each account that owns the address or gave it to a
+    /// customer.
+    /// </summary>
+    public static async Task<HeldDeposits> HeldAtAddressAsync(
         this IDepositStore store,
         string chain,
         string address,
@@ -40,7 +45,8 @@ internal static class FrozenFunds
         var issuers = watchers.Where(one => one.Reference is not null).Select(one => one.Account);
         var owners = watchers.Where(one => one.Reference is null).Select(one => one.Account).ToList();
 
-        // Sweeps are read before the sums: a sweep that fails in between returns its deposit to the sums, so none is missed.
+        // Unfinished sweeps are read before the totals of frozen deposits: if a sweep fails in between, its deposit is back in those
+        // totals.
         var leaving = await InUnfinishedSweepsAsync(store, issuers, address, cancellationToken);
         var places = await store.Held.SumAsync(chain, [address, .. owners.Select(HeldPlaces.Own)], cancellationToken);
         var trails = await store.Held.TraceAsync(chain, owners.Count > 0 ? null : address, cancellationToken);

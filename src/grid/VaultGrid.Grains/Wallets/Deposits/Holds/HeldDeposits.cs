@@ -13,13 +13,15 @@ internal sealed record HeldDeposits(IReadOnlyList<HeldSum> Sums, long Version)
 {
     public static HeldDeposits None { get; } = new([], 0);
 
-    /// <summary>True where an account watches the address.</summary>
+    /// <summary>True if some account monitors this address for deposits.</summary>
     public bool IsWatched { get; init; }
 
-    /// <summary>The last block that the watcher has read; null where nothing is screened. A later coin may be held too.</summary>
+    /// <summary>
+    /// The last block scanned for deposits; null if deposits aren't screened. Coins from later blocks may yet be blocked by screening.
+    /// </summary>
     public ulong? ReadThrough { get; init; }
 
-    /// <summary>The account's running rescan, which may yet find and hold coins that are older than the watcher.</summary>
+    /// <summary>The account's running rescan of old blocks, which may yet find deposits that screening must block.</summary>
     public Rescan? Rescan { get; init; }
 
     public bool IsEmpty => Sums.Count == 0;
@@ -27,10 +29,12 @@ internal sealed record HeldDeposits(IReadOnlyList<HeldSum> Sums, long Version)
     /// <summary>Bitcoin: how much of its other coins the account must keep, for frozen deposits whose own coins are spent.</summary>
     public UInt256 Mingled => Sums.Where(sum => sum.Kind == HoldKind.Moved).Select(sum => sum.Amount).Total();
 
-    public bool Has(string? contract) => !Of(contract).IsZero;
+    public bool HoldsAsset(string? contract) => !HeldAmountOf(contract).IsZero;
 
-    /// <summary>How much of one asset must stay, without the deposit that is being returned.</summary>
-    public UInt256 Of(string? contract, Movement? returned = null)
+    /// <summary>
+    /// The amount of an asset that screening blocks from being spent, not counting a deposit that is being returned to its sender.
+    /// </summary>
+    public UInt256 HeldAmountOf(string? contract, Movement? returned = null)
     {
         var isMoved = Sums.Where(sum => string.Equals(sum.Asset.Contract, contract, StringComparison.OrdinalIgnoreCase))
             .ToLookup(sum => sum.Kind == HoldKind.Moved);

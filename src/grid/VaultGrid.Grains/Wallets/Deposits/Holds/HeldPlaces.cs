@@ -17,7 +17,7 @@ public static class HeldPlaces
     {
         ArgumentNullException.ThrowIfNull(deposit);
         if (kind == HoldKind.Moved)
-            return FrozenFunds.PlaceOfSpent(deposit);
+            return FrozenFunds.LocationOfSpentDeposit(deposit);
         return deposit.Reference is null ? Own(deposit.Account) : deposit.Address;
     }
 

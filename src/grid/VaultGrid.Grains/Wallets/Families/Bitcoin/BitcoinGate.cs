@@ -43,7 +43,7 @@ internal sealed class BitcoinGate(ChainLink chain, GateBooks books) : IChainGate
         var refusal = unknown is null ? null : spending.Doubt($"no watcher has seen the coin {unknown} come: wait, or rescan its block");
         foreach (var account in own.Values)
         {
-            var held = await books.Deposits.HeldAtAsync(chain.Id, account.Address, cancellationToken);
+            var held = await books.Deposits.HeldAtAddressAsync(chain.Id, account.Address, cancellationToken);
             refusal ??= await CheckMingledAsync(account, held.Mingled, spending, cancellationToken);
             if (unseen.Count > 0 && held.Sums.Any(sum => sum.Kind == HoldKind.Frozen))
                 refusal ??= await CheckChangeAsync(account, spending, cancellationToken);

@@ -7,7 +7,7 @@ namespace VaultGrid.Grains.Wallets;
 
 /// <summary>A network of Bitcoin.</summary>
 internal sealed class BitcoinLink(string name, ChainSettings settings, TimeProvider time, HttpMessageHandler? handler = null)
-    : FamilyLink(name, settings, time),
+    : BlockchainAdapter(name, settings, time),
         IPrunedHistory
 {
     private readonly BitcoinChain _client = new(settings, time, handler);
@@ -140,9 +140,9 @@ internal sealed class BitcoinLink(string name, ChainSettings settings, TimeProvi
             ? null
             : "Bitcoin deposits are gathered within their account and pay their own fee: give neither a payee nor a gas account";
 
-    public override IChainGate OpenGate(GateBooks books) => new BitcoinGate(this, books);
+    public override IChainGate CreateHeldFundsGuard(GateBooks books) => new BitcoinGate(this, books);
 
-    public override ISweepChain OpenSweeps(SweepTerms terms, SweepPayments payments, SweepStores stores, TimeProvider time) =>
+    public override ISweepChain CreateSweeper(SweepTerms terms, SweepPayments payments, SweepStores stores, TimeProvider time) =>
         new BitcoinSweeps(_client, Coin, terms, payments, stores.Sweeps, stores.Deposits, time);
 
     public Task<Outcome<ulong>> OldestBlockAsync(CancellationToken cancellationToken) => _client.OldestBlockAsync(cancellationToken);

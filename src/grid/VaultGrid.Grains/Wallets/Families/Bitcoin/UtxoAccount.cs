@@ -163,7 +163,7 @@ internal sealed partial class UtxoAccount(
 
     public PaidTerms TermsOf(Payment payment) => new(payment.To, Contract: null, payment.Amount);
 
-    public IExternalTransactionFinder OpenFinder(ExternalTransactions book, AccountPast past) =>
+    public IExternalTransactionFinder OpenFinder(ExternalTransactions book, AccountHistoryCheck past) =>
         new UtxoExternalFinder(chain, this, state, book, past, time);
 
     public async Task<Outcome<AccountCoins>> UnspentAsync(CancellationToken cancellationToken)
@@ -212,14 +212,14 @@ internal sealed partial class UtxoAccount(
     // Of a payment's versions, the one in a block counts, or else the newest.
     private List<OwnSpend> OwnSpends() =>
         [
-            .. from payment in state.Holding()
+            .. from payment in state.PaymentsReservingFunds()
             from version in Enumerable.Reverse(payment.Versions)
             where version.Hash is not null
             orderby payment.Number, version.Hash == payment.Receipt?.Hash descending
             select new OwnSpend(IdOf(version), version.Raw.IsEmpty ? null : SignedOf(version), IsMined: payment.Receipt is not null),
         ];
 
-    private HashSet<Outpoint> Reserved(string? caller) => [.. state.Holding(caller).SelectMany(ChangeChains.InputsOf)];
+    private HashSet<Outpoint> Reserved(string? caller) => [.. state.PaymentsReservingFunds(caller).SelectMany(ChangeChains.InputsOf)];
 
     // Without the current rate, which would change the stored payment with every block.
     private string? Hindrance(Payment payment, PaymentVersion waiting, Outcome<FeeRate> needed)

@@ -8,7 +8,7 @@ internal sealed class UtxoExternalFinder(
     UtxoAccount account,
     AccountState state,
     ExternalTransactions book,
-    AccountPast past,
+    AccountHistoryCheck past,
     TimeProvider time
 ) : IExternalTransactionFinder
 {
@@ -58,7 +58,7 @@ internal sealed class UtxoExternalFinder(
             return refusal;
         if (refusal is null)
             _readChanges = changes;
-        else if (state.Account is { ChainRule: not null, Payments: 0 } && await past.CheckKeyAgeAsync() is { } unaged)
+        else if (state.Account is { ChainRule: not null, Payments: 0 } && await past.FlagIfKeyPredatesNodesAsync() is { } unaged)
             return unaged;
         _unlisted = refusal;
         _tried = (changes, time.GetTimestamp(), generation);
@@ -71,7 +71,7 @@ internal sealed class UtxoExternalFinder(
         if (!(await chain.SpendsAsync(account.Account, state.Account.Search.Block)).Is(out var spends, out var refusal))
             return refusal;
         var unknown = await UnknownAsync(spends);
-        if (unknown.Count > 0 && await past.RecallAsync() is { } unrecalled)
+        if (unknown.Count > 0 && await past.CatchUpWithLedgerAsync() is { } unrecalled)
             return unrecalled;
         unknown = await UnknownAsync(unknown);
         await past.MigrateLegacyAccountAsync(hasExternal: unknown.Count > 0);
@@ -94,13 +94,13 @@ internal sealed class UtxoExternalFinder(
         }
 
         if (spends.Count >= LongList)
-            await book.ChangeAsync(search => state.Generation == generation ? search with { Block = final?.Hash } : search);
+            await book.UpdateScanStateAsync(search => state.Generation == generation ? search with { Block = final?.Hash } : search);
         return null;
     }
 
     private async Task<List<AccountSpend>> UnknownAsync(IReadOnlyList<AccountSpend> spends)
     {
-        var known = await book.KnownAsync(spends.Select(spend => spend.Id.ToString()));
+        var known = await book.FilterSentByWalletAsync(spends.Select(spend => spend.Id.ToString()));
         var unknown = new List<AccountSpend>();
         foreach (var spend in spends.ExceptBy(known, spend => spend.Id.ToString()))
         {

@@ -28,11 +28,11 @@ internal sealed partial class EvmAccount
                     RefusalCode.GridUnavailable,
                     $"deposits are screened, and the watcher has read only to block {read}: see 'vaultgrid wallet watch', and repeat the order"
                 );
-            var left = known.Minus(Promised(asset, [.. state.HoldingFrom(count, null).Where(payment => payment.Nonce < mined)]));
+            var left = known.Minus(Promised(asset, [.. state.PaymentsFromNonce(count, null).Where(payment => payment.Nonce < mined)]));
             balance = left < balance ? left : balance;
         }
 
-        return balance.Minus(held.Of(asset.ContractAddress, returned));
+        return balance.Minus(held.HeldAmountOf(asset.ContractAddress, returned));
     }
 
     // All of a part of the balance. Coin pays its own fee, with room for a raise: what else the address has belongs to somebody.

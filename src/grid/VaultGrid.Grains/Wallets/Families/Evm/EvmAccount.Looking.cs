@@ -23,7 +23,7 @@ internal sealed partial class EvmAccount
         var signed = state.Open.Where(payment => payment.Nonce >= mined && payment.CanBeSent());
         if (signed.Min(payment => payment.Nonce) > mined && state.Siblings.Exist)
             await state.Siblings.RefreshAsync();
-        var next = state.HoldingFrom(mined).FirstOrDefault(payment => payment.Nonce == mined && payment.CanBeSent());
+        var next = state.PaymentsFromNonce(mined).FirstOrDefault(payment => payment.Nonce == mined && payment.CanBeSent());
         var look = new Look(mined, next, new(link.Watch.FinalHeightAsync), chain.ReadReceipts(cancellationToken));
         return new Func<Payment, Task<Sighting?>>(async payment => await FindAsync(payment, look, cancellationToken));
     }

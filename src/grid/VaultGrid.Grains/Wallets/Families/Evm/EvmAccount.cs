@@ -52,7 +52,7 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountSt
                     ? new BalanceReport(
                         asset.Unit(),
                         amount,
-                        amount.Minus(Promised(asset, Unmined(mined, null))).Minus(screened.Held.Of(asset.ContractAddress))
+                        amount.Minus(Promised(asset, Unmined(mined, null))).Minus(screened.Held.HeldAmountOf(asset.ContractAddress))
                     )
                     : new BalanceReport(asset.Unit(), 0, 0) { Problem = refusal.Detail }
             )
@@ -212,7 +212,7 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountSt
             ? EvmPayouts.TermsOf(payment.To, payment.Amount, first.Data.Span)
             : new(payment.To, payment.Asset.Contract, payment.Amount);
 
-    public IExternalTransactionFinder OpenFinder(ExternalTransactions book, AccountPast past) =>
+    public IExternalTransactionFinder OpenFinder(ExternalTransactions book, AccountHistoryCheck past) =>
         new EvmExternalFinder(chain, this, state, book, past, time);
 
     public PaymentVersion? Verify(PaymentVersion version, ReadOnlySpan<byte> signed) =>
@@ -227,7 +227,7 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountSt
             }
             : null;
 
-    public ulong? FirstUnsignedNonce() => FirstBeside(state.HoldingFrom(_mined).Where(payment => payment.CanBeSent()), _mined);
+    public ulong? FirstUnsignedNonce() => FirstBeside(state.PaymentsFromNonce(_mined).Where(payment => payment.CanBeSent()), _mined);
 
     public async Task<SendAnswer> SendAsync(PaymentVersion version, CancellationToken cancellationToken)
     {
@@ -285,5 +285,5 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountSt
     }
 
     private List<Payment> Unmined(ulong mined, string? caller) =>
-        [.. state.HoldingFrom(mined, caller), .. state.Open.Where(payment => payment.GivesWay)];
+        [.. state.PaymentsFromNonce(mined, caller), .. state.Open.Where(payment => payment.GivesWay)];
 }

@@ -9,7 +9,7 @@ internal sealed class EvmExternalFinder(
     EvmAccount account,
     AccountState state,
     ExternalTransactions book,
-    AccountPast past,
+    AccountHistoryCheck past,
     TimeProvider time
 ) : IExternalTransactionFinder
 {
@@ -64,17 +64,17 @@ internal sealed class EvmExternalFinder(
     {
         var count = account.NextNonce;
         await state.Siblings.RefreshAsync();
-        if (!Unexplained().IsEmpty && await past.RecallAsync() is { } unrecalled)
+        if (!Unexplained().IsEmpty && await past.CatchUpWithLedgerAsync() is { } unrecalled)
             return unrecalled;
-        var known = await book.KnownAsync(Unexplained());
+        var known = await book.FilterSentByWalletAsync(Unexplained());
         await state.ChangeAccountAsync(stored => stored.Examining(known));
         await past.MigrateLegacyAccountAsync(hasExternal: !Unexplained().IsEmpty);
-        await past.ChangeRuleAsync(rule => rule with { OpenedAt = rule.OpenedAt ?? count });
+        await past.ChangeExternalTransactionRuleAsync(rule => rule with { OpenedAt = rule.OpenedAt ?? count });
         if (state.Account.ChainRule!.UsedElsewhere || Due().IsEmpty)
             return null;
 
         var isEarlier = Due().Without(Search.Unread) is [var oldest, ..] && oldest.First < state.Account.ChainRule.OpenedAt;
-        if (isEarlier && !_hasKeyAge && await past.CheckKeyAgeAsync() is { } unaged)
+        if (isEarlier && !_hasKeyAge && await past.FlagIfKeyPredatesNodesAsync() is { } unaged)
             return unaged;
         _hasKeyAge = true;
         return await ReadBelowAsync(count);
@@ -138,7 +138,7 @@ internal sealed class EvmExternalFinder(
             count = block?.FirstNonce ?? 0;
             newest = block?.Number ?? 0;
             var tried = new NonceRun(count, nonce);
-            await book.ChangeAsync(search =>
+            await book.UpdateScanStateAsync(search =>
                 search with
                 {
                     Unread = search.Unread.With(NonceRuns.With([], tried).Without(search.Examined).Without(Held())),
@@ -162,7 +162,7 @@ internal sealed class EvmExternalFinder(
 
     private async Task<Refusal?> EnterAsync(IReadOnlyList<MinedTransaction> transactions, bool isOld = false)
     {
-        var known = await book.KnownAsync(transactions.Select(transaction => transaction.Hash.ToString()));
+        var known = await book.FilterSentByWalletAsync(transactions.Select(transaction => transaction.Hash.ToString()));
         var readReceipt = chain.ReadReceipts();
         var (external, nonces) = (new List<Stranger>(), new List<NonceRun>());
         foreach (var transaction in transactions)

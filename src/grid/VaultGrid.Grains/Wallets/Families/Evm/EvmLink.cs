@@ -6,7 +6,7 @@ using VaultGrid.Model.Effects;
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>An EVM chain.</summary>
-internal sealed class EvmLink : FamilyLink, IBalanceHistory
+internal sealed class EvmLink : BlockchainAdapter, IBalanceHistory
 {
     private static readonly TimeSpan OpeningPatience = TimeSpan.FromSeconds(2);
 
@@ -114,9 +114,9 @@ internal sealed class EvmLink : FamilyLink, IBalanceHistory
     public override Outcome<Transfer> WithBuilt(Transfer transfer, OrderPayment order, WalletAccount account) =>
         BuiltTransaction.AddTo(transfer, order, account);
 
-    public override IChainGate OpenGate(GateBooks books) => new EvmGate(this, books);
+    public override IChainGate CreateHeldFundsGuard(GateBooks books) => new EvmGate(this, books);
 
-    public override ISweepChain OpenSweeps(SweepTerms terms, SweepPayments payments, SweepStores stores, TimeProvider time) =>
+    public override ISweepChain CreateSweeper(SweepTerms terms, SweepPayments payments, SweepStores stores, TimeProvider time) =>
         new EvmSweeps(_client, this, terms, payments, stores, time);
 
     public Task<Outcome<List<UInt256>>> BalancesAsync(

@@ -45,7 +45,7 @@ internal sealed class EvmSweeps(
         var (from, asset) = (AddressOf(first.Address), terms.AssetOf(sweep.Asset)!);
         if (!(await chain.BalanceAsync(from, asset, cancellationToken: cancellationToken)).Is(out var held, out _))
             return null;
-        var kept = (await KeptAtAsync(first.Address, cancellationToken)).Of(asset.ContractAddress);
+        var kept = (await KeptAtAsync(first.Address, cancellationToken)).HeldAmountOf(asset.ContractAddress);
         var amount = Least(sweep.Amount, held.Minus(kept));
         if (amount.IsZero || amount < terms.Thresholds[asset] || from == Payee)
             return null;
@@ -72,8 +72,8 @@ internal sealed class EvmSweeps(
 
         // What screening holds pays no fee either.
         var kept = await KeptAtAsync(sweep.From!, cancellationToken);
-        coins = coins.Minus(kept.Of(contract: null));
-        held = held.Minus(kept.Of(asset.ContractAddress));
+        coins = coins.Minus(kept.HeldAmountOf(contract: null));
+        held = held.Minus(kept.HeldAmountOf(asset.ContractAddress));
 
         // Never more than its deposits: what else the address has may not be final.
         var amount = Least(sweep.Amount, held);
@@ -111,7 +111,7 @@ internal sealed class EvmSweeps(
     private static UInt256 Least(UInt256 one, UInt256 other) => one < other ? one : other;
 
     private Task<HeldDeposits> KeptAtAsync(string address, CancellationToken cancellationToken) =>
-        stores.Deposits.HeldAtAsync(link.Id, address, cancellationToken);
+        stores.Deposits.HeldAtAddressAsync(link.Id, address, cancellationToken);
 
     private Task<Outcome<UInt256>> FeeAsync(EthereumAddress from, Asset asset, UInt256 amount, CancellationToken cancellationToken) =>
         chain.MostFeeOfTransferAsync(from, Payee, asset, amount, cancellationToken);

@@ -84,7 +84,9 @@ internal sealed class JournalIndex(IGrainFactory grains, IWalletStore store, IAu
             {
                 var place = new NotePlace(cluster.Number, ++next);
                 var whole = reader.Take(AuditEntry.Parse(entry.Span).Value).Where(note => note is not PaymentNote { Terms: null });
-                notes.AddRange(whole.Select(note => new StoredNote(NameOf(note), place, LedgerRecord.Of(place, note, serializer).Bytes)));
+                notes.AddRange(
+                    whole.Select(note => new StoredNote(NameOf(note), place, LedgerRecord.Create(place, note, serializer).Bytes))
+                );
             }
 
             var end = reader.Unfinished.Any() ? stored : next;

@@ -5,7 +5,7 @@ using VaultGrid.Model.Rules;
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>Makes a payment wait until its approvals may satisfy the key's policy. In doubt the check passes, as enclaves decide.</summary>
-internal sealed class ApprovalsCheck(WalletRequests requests, AccountState state, TimeProvider time) : IPaymentCheck
+internal sealed class ApprovalsCheck(WalletSigningRequests requests, AccountState state, TimeProvider time) : IPaymentCheck
 {
     public async Task<Refusal?> BeforeSigningAsync(SigningCandidate candidate, CancellationToken cancellationToken)
     {
@@ -24,7 +24,7 @@ internal sealed class ApprovalsCheck(WalletRequests requests, AccountState state
     private static Refusal PermitEnded =>
         new(RefusalCode.PolicyRules, "its permit has ended, so no approval helps: cancel it") { Reason = ReasonKind.PermitEnded };
 
-    private static Refusal TooFew(int approvals, string needed) => new(RefusalCode.ApprovalQuorum, $"has {approvals} of {needed}");
+    private static Refusal TooFewApprovals(int approvals, string needed) => new(RefusalCode.ApprovalQuorum, $"has {approvals} of {needed}");
 
     private (Refusal? Refusal, TimeSpan Delay) Evaluate(
         KeyPolicy policy,
@@ -34,7 +34,7 @@ internal sealed class ApprovalsCheck(WalletRequests requests, AccountState state
     )
     {
         if (policy.Rules is not { } rules)
-            return (approvers.Length < policy.Quorum ? TooFew(approvers.Length, $"{policy.Quorum} approvals") : null, default);
+            return (approvers.Length < policy.Quorum ? TooFewApprovals(approvers.Length, $"{policy.Quorum} approvals") : null, default);
 
         var request = version.ReadRequest();
         var address = state.Account.Address;
@@ -45,9 +45,9 @@ internal sealed class ApprovalsCheck(WalletRequests requests, AccountState state
         return permitted.Settlement.Decide(claim, _ => true) switch
         {
             RuleVerdict.Lacking { Permits: [{ Lack: RuleLack.Ended }, ..] } => (PermitEnded, default),
-            RuleVerdict.Lacking => (TooFew(approvers.Length, "the approvals that the rules ask for"), default),
+            RuleVerdict.Lacking => (TooFewApprovals(approvers.Length, "the approvals that the rules ask for"), default),
             RuleVerdict.Waiting waiting => (null, waiting.Until - waiting.Now),
-            RuleVerdict.Unscreened when ScreenedPayments.IsOpen(payment) => (payment.Screening!.Hindrance(), default),
+            RuleVerdict.Unscreened when ScreenedPayments.NeedsVerdictToSign(payment) => (payment.Screening!.Hindrance(), default),
             _ => default,
         };
     }

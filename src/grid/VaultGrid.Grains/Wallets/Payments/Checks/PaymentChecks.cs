@@ -1,6 +1,6 @@
 namespace VaultGrid.Grains.Wallets;
 
-/// <summary>Runs an account's checks in the order of <see cref="CheckSequence"/>, and returns the first refusal.</summary>
+/// <summary>Runs an account's checks in the order of <see cref="PaymentCheckFactory"/>, and returns the first refusal.</summary>
 internal sealed class PaymentChecks(ImmutableArray<IPaymentCheck> checks) : IPaymentCheck
 {
     public Task<Refusal?> BeforeOrderAsync(IEnumerable<OrderedTerms> orders, Refusal? draftRefusal) =>

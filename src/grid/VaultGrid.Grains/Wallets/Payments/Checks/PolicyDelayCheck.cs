@@ -3,7 +3,7 @@ using VaultGrid.Model.Json;
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>Starts the delay that the policy imposes on an approved payment, and withholds a deferred nonce until the delay ends.</summary>
-internal sealed class PolicyDelayCheck(WalletRequests requests, IChainAccount onChain, AccountState state, TimeProvider time)
+internal sealed class PolicyDelayCheck(WalletSigningRequests requests, IChainAccount onChain, AccountState state, TimeProvider time)
     : IPaymentCheck
 {
     // Each enclave counts the delay from when it was first asked, in whole seconds of its own clock.
@@ -29,7 +29,7 @@ internal sealed class PolicyDelayCheck(WalletRequests requests, IChainAccount on
         };
     }
 
-    // Enclaves start a delay when they first refuse to sign. The probe has a nonce that the account never reaches, so it can't be mined.
+    // Enclaves start a policy's time delay at the first attempt to sign. So ask them to sign a copy whose nonce is too high to be mined.
     private async Task<Outcome<Payment>> StartDelayAsync(SigningCandidate candidate, CancellationToken cancellationToken)
     {
         var approved = candidate.Version;

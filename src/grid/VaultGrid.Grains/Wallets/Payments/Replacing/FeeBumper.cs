@@ -19,10 +19,13 @@ internal sealed class FeeBumper(ChainLink chain, IChainAccount onChain, AccountS
             return;
 
         var height = head.Block.Number;
-        _waitingSince = waiting.Select(HashOf).Distinct().ToDictionary(hash => hash, hash => _waitingSince.GetValueOrDefault(hash, height));
-        foreach (var payment in waiting.Where(payment => height >= _waitingSince[HashOf(payment)] + BlocksPerBump))
+        _waitingSince = waiting
+            .Select(TransactionHashOf)
+            .Distinct()
+            .ToDictionary(hash => hash, hash => _waitingSince.GetValueOrDefault(hash, height));
+        foreach (var payment in waiting.Where(payment => height >= _waitingSince[TransactionHashOf(payment)] + BlocksPerBump))
         {
-            _waitingSince[HashOf(payment)] = height;
+            _waitingSince[TransactionHashOf(payment)] = height;
             if (onChain.WhyKept(payment) is null && await onChain.IsUnderpricedAsync(payment.LastSigned()!, cancellationToken))
                 await replacer.BumpFeeAsync(payment, cancellationToken);
         }
@@ -31,5 +34,5 @@ internal sealed class FeeBumper(ChainLink chain, IChainAccount onChain, AccountS
     private static bool MayBeBumped(Payment payment) =>
         payment.RaisesFees && payment.Phase() is PaymentPhase.AwaitsNode or PaymentPhase.Sent && payment.CanBeSent();
 
-    private static string HashOf(Payment payment) => payment.LastSigned()!.Hash!;
+    private static string TransactionHashOf(Payment payment) => payment.LastSigned()!.Hash!;
 }

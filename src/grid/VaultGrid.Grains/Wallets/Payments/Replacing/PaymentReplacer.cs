@@ -4,7 +4,7 @@ namespace VaultGrid.Grains.Wallets;
 internal sealed class PaymentReplacer(
     IChainAccount onChain,
     AccountState state,
-    ReplacementWriter writer,
+    FeeReplacementBuilder writer,
     PaymentDropper dropper,
     PaymentPipeline pipeline
 )
@@ -14,7 +14,7 @@ internal sealed class PaymentReplacer(
         if (await state.FindAsync(command.Id) is not { } payment)
             return WalletRefusals.NoPayment(state.Account.Name, command.Id);
         if (payment.Batch?.Carrier is not null)
-            return await ReplaceSharedAsync(payment, command, cancellationToken);
+            return await ReplaceBatchTransactionAsync(payment, command, cancellationToken);
         return await ReplaceAsync(payment, command, cancellationToken);
     }
 
@@ -22,7 +22,7 @@ internal sealed class PaymentReplacer(
     public async Task<Outcome<Payment>> ReplaceAsync(Payment payment, ReplacePayment command, CancellationToken cancellationToken)
     {
         if (command.GivesUp)
-            return await GiveUpAsync(payment, command.Caller, cancellationToken);
+            return await AbandonPaymentAsync(payment, command.Caller, cancellationToken);
         if (command.Cancels)
         {
             var lastCheck = await dropper.CheckBeforeDropAsync(payment, cancellationToken);
@@ -32,8 +32,8 @@ internal sealed class PaymentReplacer(
         }
 
         if (command.FreesId)
-            return await FreeIdAsync(payment, command.Caller, cancellationToken);
-        if (IsRetry(payment, command))
+            return await CancelAndReleaseIdAsync(payment, command.Caller, cancellationToken);
+        if (IsRepeatedCommand(payment, command))
             return payment;
         if (command.Cancels && payment.State != PaymentState.Unknown)
             payment = await dropper.DropPendingAsync(payment, $"cancelled by {command.Caller}", cancellationToken);
@@ -46,7 +46,7 @@ internal sealed class PaymentReplacer(
     public async Task BumpFeeAsync(Payment payment, CancellationToken cancellationToken)
     {
         var command = new ReplacePayment(payment.Id, Cancels: false, payment.Caller, null, null, GivesUp: false, FreesId: false);
-        var written = await writer.WriteAsync(payment, command, needsNewApprovals: false, cancellationToken);
+        var written = await writer.BuildAsync(payment, command, needsNewApprovals: false, cancellationToken);
         if (!written.Is(out var next, out _) || next is { RequestId: not null, ApprovedIn: null })
             return;
         var replaced = await AddReplacementAsync(payment, next);
@@ -54,14 +54,18 @@ internal sealed class PaymentReplacer(
             await pipeline.SignAndSendAsync(replaced, skipsBackoff: true, cancellationToken);
     }
 
-    private static bool IsRetry(Payment payment, ReplacePayment command) =>
+    private static bool IsRepeatedCommand(Payment payment, ReplacePayment command) =>
         command.Cancels
             ? payment.Versions[^1].Cancels && payment.State is not (PaymentState.Final or PaymentState.Reverted)
             : payment.Versions[..^1].Any(version => version.Hash == command.Replaces)
                 || (payment.Pending() is not null && payment.Versions.Length > 1);
 
     // A Bitcoin batch is one transaction, which can't be sped up or cancelled for a single payout.
-    private async Task<Outcome<Payment>> ReplaceSharedAsync(Payment payout, ReplacePayment command, CancellationToken cancellationToken)
+    private async Task<Outcome<Payment>> ReplaceBatchTransactionAsync(
+        Payment payout,
+        ReplacePayment command,
+        CancellationToken cancellationToken
+    )
     {
         if (command.Cancels)
             return new Refusal(
@@ -85,7 +89,7 @@ internal sealed class PaymentReplacer(
     {
         if (WhyNotReplaceable(payment) is { } why)
             return new Refusal(RefusalCode.WalletConflict, why);
-        var written = await writer.WriteAsync(payment, command, needsNewApprovals, cancellationToken);
+        var written = await writer.BuildAsync(payment, command, needsNewApprovals, cancellationToken);
         if (!written.Is(out var next, out var refusal))
             return refusal;
 
@@ -120,7 +124,7 @@ internal sealed class PaymentReplacer(
             _ => $"the payment is in block {payment.Receipt!.BlockNumber} already",
         };
 
-    private async Task<Outcome<Payment>> FreeIdAsync(Payment payment, string caller, CancellationToken cancellationToken)
+    private async Task<Outcome<Payment>> CancelAndReleaseIdAsync(Payment payment, string caller, CancellationToken cancellationToken)
     {
         if (payment.State == PaymentState.AwaitsSignature)
             payment = await dropper.DropPendingAsync(
@@ -137,7 +141,7 @@ internal sealed class PaymentReplacer(
         return new Refusal(RefusalCode.WalletConflict, why);
     }
 
-    private async Task<Outcome<Payment>> GiveUpAsync(Payment payment, string caller, CancellationToken cancellationToken)
+    private async Task<Outcome<Payment>> AbandonPaymentAsync(Payment payment, string caller, CancellationToken cancellationToken)
     {
         var why = $"given up by {caller} while it was unknown whether it had been paid";
         if (payment.State == PaymentState.Unknown)

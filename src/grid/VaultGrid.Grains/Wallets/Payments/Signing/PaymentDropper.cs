@@ -5,11 +5,11 @@ using static VaultGrid.Grains.Wallets.PaymentPhase;
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>
-/// Drops unsigned transactions, and with its only transaction a payment. The signing request is always closed first: if it turns out to
-/// have been signed, the signature is stored instead.
+/// Discards a payment's unsigned transaction, and the payment too if it has no other. The signing request is always closed first: if it
+/// turns out to have been signed, the signature is stored instead.
 /// </summary>
 internal sealed class PaymentDropper(
-    WalletRequests requests,
+    WalletSigningRequests requests,
     IChainAccount onChain,
     AccountState state,
     PaymentChecks checks,
@@ -18,15 +18,17 @@ internal sealed class PaymentDropper(
 )
 {
     /// <summary>True if another site has seen the payment's request and approvals, and so could sign and broadcast it.</summary>
-    public bool MayBeSentElsewhere(Payment payment) =>
-        payment.NeedsRequest() && payment.Versions[0].MayBeSigned && requests.IsAcrossSites(payment.Versions[0]);
+    public bool MayBeSentByOtherSite(Payment payment) =>
+        payment.NeedsRequest() && payment.Versions[0].MayBeSigned && requests.IsKeySharedWithOtherSite(payment.Versions[0]);
 
-    /// <summary>Checks the chain before a drop. If its caller or another site may have broadcast the payment, it becomes unknown.</summary>
+    /// <summary>
+    /// Checks the chain before dropping a payment. If its caller or another site may have broadcast it, its state becomes 'unknown'.
+    /// </summary>
     public async Task<Outcome<Payment>> CheckBeforeDropAsync(Payment payment, CancellationToken cancellationToken)
     {
-        if (payment.NeedsRequest() && requests.IsAcrossSites(payment.Versions[0]))
-            payment = await results.RecordLostAnswerAsync(payment, payment.Versions[0], cancellationToken);
-        if (payment.Phase() is CallerAwaitsScreening or AwaitsCaller or SpentBeforeCaller || MayBeSentElsewhere(payment))
+        if (payment.NeedsRequest() && requests.IsKeySharedWithOtherSite(payment.Versions[0]))
+            payment = await results.FlagPossiblyLostSignatureAsync(payment, payment.Versions[0], cancellationToken);
+        if (payment.Phase() is CallerAwaitsScreening or AwaitsCaller or SpentBeforeCaller || MayBeSentByOtherSite(payment))
         {
             var synced = await SyncWithChainAsync(payment, cancellationToken);
             if (!synced.Is(out var current, out var chainFailure))
@@ -43,7 +45,9 @@ internal sealed class PaymentDropper(
     public Task<Payment> DropPendingAsync(Payment payment, string why, CancellationToken cancellationToken) =>
         DropPendingAsync(payment, why, freesId: false, cancellationToken);
 
-    /// <summary>Drops a payment's unsigned transaction. If its id is to be freed, a possibly signed payment is left alone.</summary>
+    /// <summary>
+    /// Drops a payment's unsigned transaction. Never makes the id reusable if a signature may exist: the payment then stays.
+    /// </summary>
     public async Task<Payment> DropPendingAsync(Payment payment, string why, bool freesId, CancellationToken cancellationToken)
     {
         if (payment.Pending() is not { } version)
@@ -53,7 +57,7 @@ internal sealed class PaymentDropper(
 
         // Without the lock, a concurrent poll could find the request closed, and drop the payment without freeing its id.
         using var held = version.RequestId is { } id ? await locks.TakeAsync(id, cancellationToken) : default;
-        var marked = await results.RecordLostAnswerAsync(payment, version, cancellationToken);
+        var marked = await results.FlagPossiblyLostSignatureAsync(payment, version, cancellationToken);
         if (marked is { Versions: [{ MayBeSigned: true }] })
             return marked;
         return await CloseAndDropAsync();
@@ -64,7 +68,7 @@ internal sealed class PaymentDropper(
             {
                 var withdrawn = await requests.WithdrawAsync(payment, version, why, cancellationToken);
                 if (withdrawn.Value is { } closed && WasSignedOrRejected(closed))
-                    return await results.RecordClosedAsync(payment, version, closed);
+                    return await results.RecordClosedRequestAsync(payment, version, closed);
             }
 
             var dropped = await state.ChangeAsync(payment.Id, current => current.Without(version, why, freesId));
@@ -88,7 +92,7 @@ internal sealed class PaymentDropper(
     }
 
     /// <summary>Drops a transaction whose signing request a newer policy has invalidated.</summary>
-    public async Task DropSupersededAsync(Payment payment, string why, CancellationToken cancellationToken)
+    public async Task DropAfterPolicyChangeAsync(Payment payment, string why, CancellationToken cancellationToken)
     {
         var version = payment.Pending()!;
         if (await checks.BeforeDropAsync(payment) is { } refusal)
@@ -98,12 +102,12 @@ internal sealed class PaymentDropper(
         }
 
         using var held = await locks.TakeAsync(version.RequestId!.Value, cancellationToken);
-        await results.RecordLostAnswerAsync(payment, version, cancellationToken);
+        await results.FlagPossiblyLostSignatureAsync(payment, version, cancellationToken);
         var withdrawn = await requests.WithdrawAsync(payment, version, why, cancellationToken);
         if (withdrawn.Refusal?.ToRefusal().Code.IsRetriable() is true)
             return;
         if (withdrawn.Value is { } closed && WasSignedOrRejected(closed))
-            await results.RecordClosedAsync(payment, version, closed);
+            await results.RecordClosedRequestAsync(payment, version, closed);
         else
             await state.ChangeAsync(payment.Id, current => current.Superseded(version, why));
     }
@@ -112,7 +116,7 @@ internal sealed class PaymentDropper(
     public async Task DropRejectedAsync(Payment payment, RequestReport rejected, CancellationToken cancellationToken)
     {
         var version = payment.Versions[0];
-        await results.RecordLostAnswerAsync(payment, version, cancellationToken);
+        await results.FlagPossiblyLostSignatureAsync(payment, version, cancellationToken);
         var own = (await requests.FindStoredAsync(version.RequestId!.Value, cancellationToken)).Report;
         if (own is { State: RequestState.Open })
         {
@@ -121,25 +125,28 @@ internal sealed class PaymentDropper(
             own = withdrawn.Value;
         }
 
-        await results.RecordClosedAsync(payment, version, own is { State: RequestState.Done } ? own : rejected);
+        await results.RecordClosedRequestAsync(payment, version, own is { State: RequestState.Done } ? own : rejected);
     }
 
     /// <summary>Closes a payment's signing request without dropping the payment. A signature that already exists is stored.</summary>
-    public async Task CloseRequestAsync(Payment payment, string why, CancellationToken cancellationToken)
+    public async Task CloseSigningRequestAsync(Payment payment, string why, CancellationToken cancellationToken)
     {
         if (payment.Pending() is not { RequestId: not null } version || payment.IsCarried())
             return;
         var withdrawn = await requests.WithdrawAsync(payment, version, why, cancellationToken);
         if (withdrawn.Value is { State: RequestState.Done } done)
-            await results.RecordClosedAsync(payment, version, done);
+            await results.RecordClosedRequestAsync(payment, version, done);
     }
 
-    // A rejection outranks a cancellation: it hides whether an earlier attempt lost a signature, so no caller may free the id.
+    // A rejected signing request hides whether an earlier attempt produced a signature, so cancelling must not make its payment's id
+    // reusable.
     private static bool WasSignedOrRejected(RequestReport report) => report.State == RequestState.Done || report.IsRejected();
 
-    // An external transaction that may have paid the order needs an operator, so the payment shows it. Other obstacles are temporary.
+    // Of the reasons not to drop a payment, only "an external transaction may have paid it" is stored, since that needs an operator.
     private Task<Payment> RecordIfPossiblyPaidAsync(Payment payment, PaymentVersion version, Refusal refusal) =>
-        refusal.Reason?.Kind == ReasonKind.PossiblyPaid ? results.RecordWaitAsync(payment, version, refusal) : Task.FromResult(payment);
+        refusal.Reason?.Kind == ReasonKind.PossiblyPaid
+            ? results.RecordWaitReasonAsync(payment, version, refusal)
+            : Task.FromResult(payment);
 
     private async Task<Outcome<Payment>> SyncWithChainAsync(Payment payment, CancellationToken cancellationToken)
     {

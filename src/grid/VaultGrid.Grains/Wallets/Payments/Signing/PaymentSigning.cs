@@ -8,7 +8,7 @@ namespace VaultGrid.Grains.Wallets;
 /// Gets an account's transactions signed. Each step starts from the stored payment and request, so any may be repeated after a crash.
 /// </summary>
 internal sealed class PaymentSigning(
-    WalletRequests requests,
+    WalletSigningRequests requests,
     AccountState state,
     PaymentChecks checks,
     NonceAllocator nonces,
@@ -21,7 +21,7 @@ internal sealed class PaymentSigning(
     private readonly SigningSchedule _schedule = new();
 
     /// <summary>Chooses the payments whose signing requests this poll reads, oldest first.</summary>
-    public List<Payment> TakeDue() => _schedule.TakeDue(state.UnderWay, time.GetUtcNow());
+    public List<Payment> TakeDuePayments() => _schedule.TakeDuePayments(state.UnderWay, time.GetUtcNow());
 
     /// <summary>Advances a payment's unsigned transaction: files its request, signs it once approved, or drops it once expired.</summary>
     /// <param name="payment">The payment.</param>
@@ -41,7 +41,7 @@ internal sealed class PaymentSigning(
             not Unknown when now > version.Expires => await dropper.ExpireAsync(payment, version, cancellationToken),
             Inquiring or AwaitsRepetition or CallerAwaitsScreening or AwaitsCaller or AwaitsBatch => payment,
             GivesWay or AwaitsApprovals => await WithOpenRequestAsync(OnceApprovedAsync),
-            Renumbered => await WithOpenRequestAsync(_ => SignRenumberedAsync(payment, cancellationToken)),
+            Renumbered => await WithOpenRequestAsync(_ => SignWithChangedNonceAsync(payment, cancellationToken)),
             FillsGap => await WithOpenRequestAsync(CoveredAsync),
             AwaitsReplacement or Unknown when version.RequestId is null => payment,
             AwaitsReplacement or Unknown => await WithOpenRequestAsync(version.ApprovedIn is null ? OnceApprovedAsync : CoveredAsync),
@@ -56,12 +56,12 @@ internal sealed class PaymentSigning(
         {
             var id = version.RequestId!.Value;
             using var held = await locks.TakeAsync(id, cancellationToken);
-            _schedule.Unpark(id);
+            _schedule.ResumeRequest(id);
             var record = await requests.FindAsync(id, cancellationToken);
             if (record.Report is { State: not RequestState.Open } closed)
-                return await results.RecordClosedAsync(payment, version, closed);
+                return await results.RecordClosedRequestAsync(payment, version, closed);
             if (!skipsBackoff && SigningSchedule.IsBackingOff(record.Report, now))
-                return Park(payment, id);
+                return Postpone(payment, id);
             return await sign(record);
         }
     }
@@ -92,38 +92,38 @@ internal sealed class PaymentSigning(
     {
         var id = version.RequestId!.Value;
         if (record.Report is null)
-            return await FileRequestAsync(payment, version, cancellationToken);
+            return await SubmitForApprovalAsync(payment, version, cancellationToken);
         if (record is { Approvals.IsEmpty: true, HasLapsed: false })
-            return Park(payment, id);
+            return Postpone(payment, id);
 
         var candidate = new SigningCandidate(payment, version, record.Approvals);
         if (await checks.BeforeSigningAsync(candidate, cancellationToken) is { } notReady)
-            return await ParkAsync(payment, version, notReady);
+            return await PostponeWithReasonAsync(payment, version, notReady);
 
         if (candidate.NeedsNonce)
         {
             var assignment = await nonces.AssignAfterApprovalAsync(candidate, cancellationToken);
             if (!assignment.Is(out var assigned, out var refusal))
-                return await ParkAsync(payment, version, refusal);
+                return await PostponeWithReasonAsync(payment, version, refusal);
 
-            // With another nonce than in the approved draft, the transaction has another request.
+            // The assigned nonce differs from the approved draft's, so signing starts over with the changed transaction's own request.
             if (!assigned.Awaits(version))
                 return await AdvanceAsync(assigned, skipsBackoff: true, cancellationToken);
         }
 
         var answer = await requests.ExecuteAsync(id, cancellationToken);
         if (answer.Value is { } done)
-            return await results.RecordClosedAsync(payment, version, done);
+            return await results.RecordClosedRequestAsync(payment, version, done);
         return await results.RecordFailedAttemptAsync(payment, version, answer.Refusal!);
     }
 
-    private async Task<Payment> FileRequestAsync(Payment payment, PaymentVersion version, CancellationToken cancellationToken)
+    private async Task<Payment> SubmitForApprovalAsync(Payment payment, PaymentVersion version, CancellationToken cancellationToken)
     {
         var id = version.RequestId!.Value;
-        var filed = await requests.SubmitAsync(id, version.SubmissionBy(payment.Caller), cancellationToken);
+        var filed = await requests.SubmitAsync(id, version.ToSubmitCommand(payment.Caller), cancellationToken);
         if (filed.Refusal is { } refused)
-            return await results.RecordWaitAsync(payment, version, refused.ToRefusal());
-        return Park(payment, id);
+            return await results.RecordWaitReasonAsync(payment, version, refused.ToRefusal());
+        return Postpone(payment, id);
     }
 
     // Signs a fee replacement or a gap filler, which the approvals of another request cover.
@@ -132,14 +132,14 @@ internal sealed class PaymentSigning(
         var covering = await requests.FindWithValidApprovalsAsync(version.ApprovedIn!.Value, cancellationToken);
         var answer = await requests.ExecuteWithApprovalsAsync(payment, version, covering.Approvals, cancellationToken);
         if (answer.ToOutcome().Is(out var done, out var refusal))
-            return await results.RecordClosedAsync(payment, version, done);
-        if (SigningSchedule.IsTemporary(refusal))
-            return await results.RecordWaitAsync(payment, version, refusal);
+            return await results.RecordClosedRequestAsync(payment, version, done);
+        if (SigningSchedule.IsTemporaryRefusal(refusal))
+            return await results.RecordWaitReasonAsync(payment, version, refusal);
         return await dropper.DropPendingAsync(payment, refusal.Detail, cancellationToken);
     }
 
     // A payment that got another nonce than approvers saw takes its approvals, or its rejection, from the original request.
-    private async Task<Payment> SignRenumberedAsync(Payment payment, CancellationToken cancellationToken)
+    private async Task<Payment> SignWithChangedNonceAsync(Payment payment, CancellationToken cancellationToken)
     {
         var original = await requests.FindAsync(payment.RenumberedFrom()!.Value, cancellationToken);
         if (original.Report?.IsRejected() is true)
@@ -162,7 +162,7 @@ internal sealed class PaymentSigning(
         var report = answer.Value ?? (await requests.FindStoredAsync(version.RequestId!.Value, cancellationToken)).Report;
         if (report is { State: not RequestState.Open })
         {
-            await results.RecordClosedAsync(payment, version, report);
+            await results.RecordClosedRequestAsync(payment, version, report);
             return true;
         }
 
@@ -170,15 +170,15 @@ internal sealed class PaymentSigning(
         return !answer.Refusal!.ToRefusal().Code.IsRetriable();
     }
 
-    private async Task<Payment> ParkAsync(Payment payment, PaymentVersion version, Refusal why)
+    private async Task<Payment> PostponeWithReasonAsync(Payment payment, PaymentVersion version, Refusal why)
     {
-        var waiting = await results.RecordWaitAsync(payment, version, why);
-        return Park(waiting, version.RequestId!.Value);
+        var waiting = await results.RecordWaitReasonAsync(payment, version, why);
+        return Postpone(waiting, version.RequestId!.Value);
     }
 
-    private Payment Park(Payment payment, RequestId request)
+    private Payment Postpone(Payment payment, RequestId request)
     {
-        _schedule.Park(request);
+        _schedule.PostponeRequest(request);
         return payment;
     }
 }

@@ -8,7 +8,7 @@ namespace VaultGrid.Grains.Wallets;
 /// <param name="time">The clock.</param>
 internal sealed class PolicyWatch(
     AccountState state,
-    AccountTerms accountTerms,
+    AccountPolicyReader accountTerms,
     PaymentDropper dropper,
     Func<bool> isPolicyAwaited,
     TimeProvider time
@@ -35,7 +35,7 @@ internal sealed class PolicyWatch(
         foreach (var payment in waiting.Where(payment => payment.Pending()!.Policy < terms.Key!.Policy.Number))
         {
             if (terms.WhyEnded(payment.Pending()!, time.GetUtcNow()) is { } why)
-                await dropper.DropSupersededAsync(payment, why, cancellationToken);
+                await dropper.DropAfterPolicyChangeAsync(payment, why, cancellationToken);
         }
     }
 }

@@ -5,10 +5,10 @@ using VaultGrid.Model.Rules;
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>Stores on a payment the result of its signing request: a signature, a reason to wait, or a final refusal.</summary>
-internal sealed class SigningResults(WalletRequests requests, IChainAccount onChain, AccountState state, PaymentChecks checks)
+internal sealed class SigningResults(WalletSigningRequests requests, IChainAccount onChain, AccountState state, PaymentChecks checks)
 {
     /// <summary>Stores why an unsigned transaction is waiting.</summary>
-    public Task<Payment> RecordWaitAsync(Payment payment, PaymentVersion version, Refusal why) =>
+    public Task<Payment> RecordWaitReasonAsync(Payment payment, PaymentVersion version, Refusal why) =>
         state.ChangeAsync(payment.Id, current =>
             current.Awaits(version) ? current.WaitingFor(LimitAdvice.ForExpiry(why, version.Expires)) : current
         );
@@ -16,35 +16,41 @@ internal sealed class SigningResults(WalletRequests requests, IChainAccount onCh
     /// <summary>Stores why signing failed, and whether a signature may exist nevertheless.</summary>
     public async Task<Payment> RecordFailedAttemptAsync(Payment payment, PaymentVersion version, Refused refused)
     {
-        if (MayBeSignedDespite(refused, version))
+        if (MayBeSignedDespiteError(refused, version))
             await MarkPossiblySignedAsync(payment, version);
-        return await RecordWaitAsync(payment, version, refused.ToRefusal());
+        return await RecordWaitReasonAsync(payment, version, refused.ToRefusal());
     }
 
-    /// <summary>Marks a payment as possibly signed if any caller's last attempt at its request may have lost a signature.</summary>
-    public async Task<Payment> RecordLostAnswerAsync(Payment payment, PaymentVersion version, CancellationToken cancellationToken)
+    /// <summary>
+    /// Marks a payment as possibly signed if any caller's last attempt to sign it may have succeeded without an answer arriving.
+    /// </summary>
+    public async Task<Payment> FlagPossiblyLostSignatureAsync(Payment payment, PaymentVersion version, CancellationToken cancellationToken)
     {
         if (version.RequestId is { } id)
         {
             var record = await requests.FindStoredAsync(id, cancellationToken);
-            if (record.Report?.Refusal is { } refused && MayBeSignedDespite(refused, version))
+            if (record.Report?.Refusal is { } refused && MayBeSignedDespiteError(refused, version))
                 return await MarkPossiblySignedAsync(payment, version);
         }
 
         return await state.GetAsync(payment.Id);
     }
 
-    /// <summary>Stores a closed request's signature, or else drops its transaction once the checks allow that.</summary>
-    public async Task<Payment> RecordClosedAsync(Payment payment, PaymentVersion version, RequestReport report)
+    /// <summary>
+    /// Handles a finished signing request: stores its signature, or else drops the unsigned transaction once that is safe.
+    /// </summary>
+    public async Task<Payment> RecordClosedRequestAsync(Payment payment, PaymentVersion version, RequestReport report)
     {
         if (report.State == RequestState.Done)
-            return await RecordDoneAsync(payment, version, report);
+            return await VerifyAndRecordSignatureAsync(payment, version, report);
         if (await checks.BeforeDropAsync(payment) is { } refusal)
-            return await RecordWaitAsync(payment, version, refusal);
-        return await RecordUnsignedAsync(payment, version, report);
+            return await RecordWaitReasonAsync(payment, version, refusal);
+        return await RecordClosedWithoutSignatureAsync(payment, version, report);
     }
 
-    /// <summary>Stores a verified signature. The client's signed call is kept too if it authorises fillers for nonce gaps.</summary>
+    /// <summary>
+    /// Stores a verified signature. The client's authenticated signing request is kept too if it authorises fillers for nonce gaps.
+    /// </summary>
     public Task<Payment> RecordSignatureAsync(Payment payment, PaymentVersion signed, ReadOnlyMemory<byte> call = default) =>
         state.ChangeAsync(payment.Id, current =>
         {
@@ -55,7 +61,7 @@ internal sealed class SigningResults(WalletRequests requests, IChainAccount onCh
     /// <summary>Closes the request that approvers saw, once its payment was signed or dropped with another nonce.</summary>
     public async Task CloseOriginalRequestAsync(Payment payment, CancellationToken cancellationToken)
     {
-        // Executing the original request now signs nothing, and only copies the payment's outcome.
+        // The payment was signed or dropped under another nonce, so executing its original signing request only closes that request.
         if (payment.RenumberedFrom() is { } original && !payment.NeedsRequest())
             await requests.ExecuteAsync(original, cancellationToken);
     }
@@ -75,13 +81,13 @@ internal sealed class SigningResults(WalletRequests requests, IChainAccount onCh
     }
 
     // A transient failure may hide a lost signature. And no refusal proves that the key's holders at another site didn't sign.
-    private bool MayBeSignedDespite(Refused refused, PaymentVersion version) =>
-        refused.ToRefusal().Code.IsRetriable() || requests.IsAcrossSites(version) || MayBeSignedWithOtherNonce(refused, version);
+    private bool MayBeSignedDespiteError(Refused refused, PaymentVersion version) =>
+        refused.ToRefusal().Code.IsRetriable() || requests.IsKeySharedWithOtherSite(version) || MayBeSignedWithOtherNonce(refused, version);
 
     private Task<Payment> MarkPossiblySignedAsync(Payment payment, PaymentVersion version) =>
         state.ChangeAsync(payment.Id, current => current.Awaits(version) ? current.PerhapsSigned() : current);
 
-    private Task<Payment> RecordDoneAsync(Payment payment, PaymentVersion version, RequestReport report)
+    private Task<Payment> VerifyAndRecordSignatureAsync(Payment payment, PaymentVersion version, RequestReport report)
     {
         if (onChain.Verify(version, SignedTransactionOf(version, report).Span) is { } signed)
             return RecordSignatureAsync(payment, signed);
@@ -90,17 +96,19 @@ internal sealed class SigningResults(WalletRequests requests, IChainAccount onCh
         );
     }
 
-    private Task<Payment> RecordUnsignedAsync(Payment payment, PaymentVersion version, RequestReport report)
+    private Task<Payment> RecordClosedWithoutSignatureAsync(Payment payment, PaymentVersion version, RequestReport report)
     {
         if (report.State == RequestState.Refused && report.Refusal!.ToRefusal().Code == RefusalCode.PolicySuperseded)
             return state.ChangeAsync(payment.Id, current =>
-                (current.Awaits(version) && requests.IsAcrossSites(version) ? current.PerhapsSigned() : current).Superseded(version)
+                (current.Awaits(version) && requests.IsKeySharedWithOtherSite(version) ? current.PerhapsSigned() : current).Superseded(
+                    version
+                )
             );
 
         if (report.IsRejected())
         {
             // One wrong payout gets a whole batch rejected, so the ids are freed for a new batch, unless another site may have signed.
-            var freesId = payment.Batch is not null && (payment.NeedsBatch() || !requests.IsAcrossSites(version));
+            var freesId = payment.Batch is not null && (payment.NeedsBatch() || !requests.IsKeySharedWithOtherSite(version));
             return state.ChangeAsync(payment.Id, current => current.Rejected(version, report.Refusal!.Detail, freesId));
         }
 

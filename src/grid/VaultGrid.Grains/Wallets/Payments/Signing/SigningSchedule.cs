@@ -6,7 +6,7 @@ namespace VaultGrid.Grains.Wallets;
 /// </summary>
 internal sealed class SigningSchedule
 {
-    // Parked requests are still read round-robin, in case a wake-up was lost or time alone has ended the wait.
+    // Signing requests that wait for a wake-up are still polled round-robin, in case it was lost or time alone has ended the wait.
     private const int ParkedReadsPerPoll = 4;
 
     // Each attempt that an enclave refuses, such as for a delay or a spending limit, adds a line to its audit log.
@@ -15,7 +15,7 @@ internal sealed class SigningSchedule
     // The silo itself refuses a frozen key or held funds, so those retries are cheap.
     private static readonly TimeSpan SiloBackoff = TimeSpan.FromSeconds(5);
 
-    // Each parked request's position in the round-robin; the lowest is read next.
+    // Each waiting signing request's position in the round-robin of polls; the lowest is read next.
     private Dictionary<RequestId, long> _parked = [];
     private long _lastPosition;
 
@@ -23,18 +23,18 @@ internal sealed class SigningSchedule
         report?.Refusal?.ToRefusal() is { } refusal && !refusal.Code.IsRetriable() && now.IsWithin(BackoffAfter(refusal), report.Changed);
 
     /// <summary>True if a refused transaction may still be signed later under the same approvals.</summary>
-    public static bool IsTemporary(Refusal refusal) => refusal.Code.IsRetriable() || refusal.Hold == SigningHold.Deferred;
+    public static bool IsTemporaryRefusal(Refusal refusal) => refusal.Code.IsRetriable() || refusal.Hold == SigningHold.Deferred;
 
-    public void Park(RequestId request) => _parked[request] = ++_lastPosition;
+    public void PostponeRequest(RequestId request) => _parked[request] = ++_lastPosition;
 
-    public void Unpark(RequestId request) => _parked.Remove(request);
+    public void ResumeRequest(RequestId request) => _parked.Remove(request);
 
-    public List<Payment> TakeDue(IEnumerable<Payment> underWay, DateTimeOffset now)
+    public List<Payment> TakeDuePayments(IEnumerable<Payment> underWay, DateTimeOffset now)
     {
         var isParked = underWay.Where(payment => payment.Pending() is not null).ToLookup(IsParked);
         _parked = isParked[true].Select(IdOf).Distinct().ToDictionary(id => id, id => _parked[id]);
         var inTurn = isParked[true].OrderBy(payment => _parked[IdOf(payment)]).Take(ParkedReadsPerPoll).ToList();
-        inTurn.ForEach(payment => Park(IdOf(payment)));
+        inTurn.ForEach(payment => PostponeRequest(IdOf(payment)));
         return [.. isParked[false].Concat(inTurn).OrderBy(payment => payment.Number)];
 
         bool IsParked(Payment payment) =>

@@ -10,7 +10,7 @@ internal sealed class FinalityCheck(ChainLink chain, AccountState state, TimePro
 
     private (long Forks, ChainBlock? Block)? _confirmed;
 
-    // Accounts from earlier releases store no final block, so their payments are searched for one, once.
+    // Accounts from earlier releases don't store their newest finalised block, so it is derived once from their payments' receipts.
     private bool _isSearched;
     private ChainBlock? _found;
 
@@ -24,7 +24,8 @@ internal sealed class FinalityCheck(ChainLink chain, AccountState state, TimePro
             return null;
         var refusal = await CheckAsync();
 
-        // A head below the final block is not remembered, since the loss of that block would not count as a fork from that head.
+        // Don't cache the reorg check while the chain's head is below the account's finalised block: a reorg above the head would go
+        // unseen.
         if (refusal is null && !(head.Block.Number < block?.Number))
             _confirmed = (head.Forks, block);
         return refusal;
@@ -33,13 +34,13 @@ internal sealed class FinalityCheck(ChainLink chain, AccountState state, TimePro
     /// <summary>Checks that the chain still has the account's newest final block. Returns why that is in doubt, or null.</summary>
     public async Task<Refusal?> CheckAsync()
     {
-        if ((state.Account.FinalBlock ?? await SearchAsync()) is not { } block)
+        if ((state.Account.FinalBlock ?? await FindNewestFinalBlockAsync()) is not { } block)
             return null;
-        if (!(await PresenceOfAsync(block)).Is(out var presence, out var refusal))
+        if (!(await CheckBlockIsCanonicalAsync(block)).Is(out var presence, out var refusal))
             return refusal;
         return presence switch
         {
-            Presence.Replaced => await ReopenAsync(orUnreached: false),
+            Presence.Replaced => await ReopenReorgedPaymentsAsync(orUnreached: false),
             Presence.Unreached => new Refusal(
                 RefusalCode.ChainUnavailable,
                 $"the nodes have no block {block.Number}, which was final; if they don't lag, run {RepairCommand}"
@@ -49,7 +50,7 @@ internal sealed class FinalityCheck(ChainLink chain, AccountState state, TimePro
     }
 
     /// <summary>Reopens the payments whose final blocks were replaced, and if asked also those that are beyond the chain's end.</summary>
-    public async Task<Refusal?> ReopenAsync(bool orUnreached)
+    public async Task<Refusal?> ReopenReorgedPaymentsAsync(bool orUnreached)
     {
         var (examined, lost, seen) = (state.Account.FinalBlock, new List<Payment>(), new Dictionary<ChainBlock, Presence>());
         ChainBlock? kept = null;
@@ -62,14 +63,14 @@ internal sealed class FinalityCheck(ChainLink chain, AccountState state, TimePro
             below = oldest.Number;
         }
 
-        // All blocks below a surviving block survive too. Of the older payments, only those that were mined late need a check.
-        var late = kept is null || state.Account.Payments <= PageSize ? [] : await state.ListEndedFromAsync(kept.Number);
+        // A reorg spares all blocks below a surviving one. So older payments are checked only if they were mined in that block or later.
+        var late = kept is null || state.Account.Payments <= PageSize ? [] : await state.ListFinishedSinceBlockAsync(kept.Number);
         if (await CompareAsync(late.Where(payment => payment.Number < below)) is { } unasked)
             return unasked;
 
         if (lost.Count == 0)
             return null;
-        var isReopened = await TryStoreReopenedAsync(lost, examined, kept, keptNonces, AlarmOf(lost));
+        var isReopened = await TryStoreReorgedPaymentsAsync(lost, examined, kept, keptNonces, ReorgAlarmText(lost));
         if (!isReopened)
             return new Refusal(RefusalCode.GridUnavailable, "the account has changed while it was compared with the chain; try again");
         _found = null;
@@ -77,12 +78,12 @@ internal sealed class FinalityCheck(ChainLink chain, AccountState state, TimePro
 
         async Task<Refusal?> CompareAsync(IEnumerable<Payment> payments)
         {
-            foreach (var payment in payments.Where(IsBooked))
+            foreach (var payment in payments.Where(IsInFinalBlock))
             {
                 var block = payment.Receipt!.Block();
                 if (!seen.TryGetValue(block, out var presence))
                 {
-                    if (!(await PresenceOfAsync(block)).Is(out presence, out var refusal))
+                    if (!(await CheckBlockIsCanonicalAsync(block)).Is(out presence, out var refusal))
                         return refusal;
                     seen[block] = presence;
                 }
@@ -108,7 +109,13 @@ internal sealed class FinalityCheck(ChainLink chain, AccountState state, TimePro
     /// <param name="kept">The newest final block with a payment of the account that the chain still has.</param>
     /// <param name="keptNonces">The nonce after the last surviving payment. Higher nonces may be free again.</param>
     /// <param name="alarm">The alarm's text.</param>
-    private Task<bool> TryStoreReopenedAsync(List<Payment> lost, ChainBlock? examined, ChainBlock? kept, ulong keptNonces, string alarm) =>
+    private Task<bool> TryStoreReorgedPaymentsAsync(
+        List<Payment> lost,
+        ChainBlock? examined,
+        ChainBlock? kept,
+        ulong keptNonces,
+        string alarm
+    ) =>
         state.TransactAsync<bool>(async () =>
         {
             if (state.Account.FinalBlock != examined)
@@ -122,13 +129,13 @@ internal sealed class FinalityCheck(ChainLink chain, AccountState state, TimePro
 
             var nonces = Math.Min(keptNonces, lost.Min(payment => payment.Nonce) ?? 0);
             var account = state.Account with { FinalBlock = kept, FinalNonces = nonces, Alarm = alarm };
-            var reopened = lost.ConvertAll(payment => state.Transition(payment, payment.Reopened(time.GetUtcNow())));
+            var reopened = lost.ConvertAll(payment => state.TransitionPayment(payment, payment.Reopened(time.GetUtcNow())));
             return (true, new AccountChange(account, reopened));
         });
 
-    private static bool IsBooked(Payment payment) => payment.HasEnded() && payment.Receipt is not null;
+    private static bool IsInFinalBlock(Payment payment) => payment.HasEnded() && payment.Receipt is not null;
 
-    private string AlarmOf(List<Payment> lost)
+    private string ReorgAlarmText(List<Payment> lost)
     {
         var ids = string.Join(", ", lost.Take(MostNamed).Select(payment => payment.Id));
         var more = lost.Count > MostNamed ? $" and {lost.Count - MostNamed} more" : "";
@@ -137,23 +144,26 @@ internal sealed class FinalityCheck(ChainLink chain, AccountState state, TimePro
             + $"and with it {ids}{more}; check these payments, then run {RepairCommand}";
     }
 
-    private async Task<ChainBlock?> SearchAsync()
+    private async Task<ChainBlock?> FindNewestFinalBlockAsync()
     {
         if (_isSearched)
             return _found;
         var newest = await state.ListAsync(long.MaxValue, WalletLimits.Open);
-        (_found, _isSearched) = (newest.Where(IsBooked).Select(payment => payment.Receipt!.Block()).MaxBy(block => block.Number), true);
+        (_found, _isSearched) = (
+            newest.Where(IsInFinalBlock).Select(payment => payment.Receipt!.Block()).MaxBy(block => block.Number),
+            true
+        );
         return _found;
     }
 
-    private async Task<Outcome<Presence>> PresenceOfAsync(ChainBlock block)
+    private async Task<Outcome<Presence>> CheckBlockIsCanonicalAsync(ChainBlock block)
     {
         if ((await chain.BlockHashAsync(block.Number)).Is(out var hash, out var refusal))
             return hash == block.Hash ? Presence.Kept : Presence.Replaced;
         if (refusal.Code.IsRetriable())
             return refusal;
 
-        // Nodes that have pruned an old block have not lost it.
+        // A block that the blockchain nodes have merely pruned still counts as canonical, not as reorganised away.
         return (await chain.HeightAsync()).Then<Presence>(height => height < block.Number ? Presence.Unreached : Presence.Kept);
     }
 

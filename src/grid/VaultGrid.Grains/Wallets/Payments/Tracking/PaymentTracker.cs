@@ -8,7 +8,7 @@ internal sealed class PaymentTracker(
     FinalityCheck finality,
     PaymentDropper dropper,
     PaymentSending sending,
-    AccountTerms accountTerms
+    AccountPolicyReader accountTerms
 )
 {
     private const string UsedUp = "another transaction has used its nonce or coins";
@@ -16,7 +16,7 @@ internal sealed class PaymentTracker(
     // Ethereum finalises 32 blocks at once, so a poll tracks a limited number of payments and leaves the rest to the next poll.
     private const int MaxInPoll = 2 * WalletLimits.Open;
 
-    private readonly TrackingSchedule _schedule = new();
+    private readonly PaymentPollSchedule _schedule = new();
     private Refusal? _chainFailure;
 
     /// <summary>True once the chain has been asked about this account.</summary>
@@ -27,18 +27,23 @@ internal sealed class PaymentTracker(
     /// <param name="cancellationToken">Gives up waiting.</param>
     public async Task<Refusal?> PollAsync(bool isFullPoll, CancellationToken cancellationToken)
     {
-        var (tracked, firstUnsigned) = (Tracked(), onChain.FirstUnsignedNonce());
-        _schedule.Keep(tracked);
+        var (tracked, firstUnsigned) = (PaymentsToTrack(), onChain.FirstUnsignedNonce());
+        _schedule.ForgetAllExcept(tracked);
         if (tracked.Count == 0 && state.Account.WatchedUntil is null)
             return _chainFailure = null;
-        if (!isFullPoll && tracked.TrueForAll(payment => TrackingSchedule.IsParked(payment, firstUnsigned) && !_schedule.IsNew(payment)))
+        if (
+            !isFullPoll
+            && tracked.TrueForAll(payment =>
+                PaymentPollSchedule.IsOutsideMempool(payment, firstUnsigned) && !_schedule.HasChangedSinceLastPoll(payment)
+            )
+        )
             return _chainFailure;
 
         _chainFailure = await TrackDueAsync(isFullPoll, cancellationToken);
         if (_chainFailure is not null)
         {
             var hindrance = $"waits for the blockchain nodes ({_chainFailure.Detail})";
-            await RecordChainOutageAsync(OldestForOnePoll(Tracked()), hindrance);
+            await RecordChainOutageAsync(OldestUpToPollLimit(PaymentsToTrack()), hindrance);
         }
 
         return _chainFailure;
@@ -46,12 +51,12 @@ internal sealed class PaymentTracker(
 
     /// <summary>Tracks these payments now. Returns why the chain could not be read, or null.</summary>
     public Task<Refusal?> TrackNowAsync(IReadOnlyList<Payment> payments, CancellationToken cancellationToken) =>
-        RecordAsync(payments, null, cancellationToken);
+        FetchAndStoreChainStatusAsync(payments, null, cancellationToken);
 
     /// <summary>Compares the final payments with the chain, and resends lost ones. Clears the alarm once all are mined again.</summary>
-    public async Task<Outcome<WalletAccount>> RepairAsync(CancellationToken cancellationToken)
+    public async Task<Outcome<WalletAccount>> RepairAfterReorgAsync(CancellationToken cancellationToken)
     {
-        if (await finality.ReopenAsync(orUnreached: true) is { } comparisonFailure)
+        if (await finality.ReopenReorgedPaymentsAsync(orUnreached: true) is { } comparisonFailure)
             return comparisonFailure;
         if (await TrackNowAsync([.. Missing()], cancellationToken) is { } chainFailure)
             return chainFailure;
@@ -62,7 +67,7 @@ internal sealed class PaymentTracker(
         IEnumerable<Payment> Missing() => state.UnderWay.Where(payment => !payment.LostEnds.IsEmpty && payment.Receipt is null);
     }
 
-    private List<Payment> Tracked() => [.. state.UnderWay.Where(payment => !payment.NeedsRequest() && !payment.GivesWay)];
+    private List<Payment> PaymentsToTrack() => [.. state.UnderWay.Where(payment => !payment.NeedsRequest() && !payment.GivesWay)];
 
     private async Task<Refusal?> TrackDueAsync(bool isFullPoll, CancellationToken cancellationToken)
     {
@@ -71,22 +76,24 @@ internal sealed class PaymentTracker(
         if (await finality.CheckAsync(head) is { } doubt)
             return doubt;
 
-        var final = state.UnderWay.Any(IsIncluded) ? await chain.Watch.FinalHeightAsync() : 0UL;
+        var final = state.UnderWay.Any(IsIncludedInBlock) ? await chain.Watch.FinalHeightAsync() : 0UL;
         var (finalHeight, firstUnsigned) = (final.Refusal is null ? final.Value : default(ulong?), onChain.FirstUnsignedNonce());
-        var due = OldestForOnePoll(Tracked().Where(payment => _schedule.IsDue(payment, head, finalHeight, firstUnsigned, isFullPoll)));
+        var due = OldestUpToPollLimit(
+            PaymentsToTrack().Where(payment => _schedule.IsDue(payment, head, finalHeight, firstUnsigned, isFullPoll))
+        );
         if (due.Count > 0)
         {
-            if (await RecordAsync(due, head, cancellationToken) is { } failure)
+            if (await FetchAndStoreChainStatusAsync(due, head, cancellationToken) is { } failure)
                 return failure;
         }
 
         var hindrance = final.Refusal is { } unfinal ? $"the blockchain nodes don't say which blocks are final ({unfinal.Detail})" : null;
-        var waiting = state.UnderWay.Where(payment => IsIncluded(payment) && !(payment.Receipt!.BlockNumber <= finalHeight));
-        await RecordChainOutageAsync(OldestForOnePoll(waiting), hindrance);
+        var waiting = state.UnderWay.Where(payment => IsIncludedInBlock(payment) && !(payment.Receipt!.BlockNumber <= finalHeight));
+        await RecordChainOutageAsync(OldestUpToPollLimit(waiting), hindrance);
         return null;
     }
 
-    private static List<Payment> OldestForOnePoll(IEnumerable<Payment> payments) =>
+    private static List<Payment> OldestUpToPollLimit(IEnumerable<Payment> payments) =>
         [.. payments.OrderBy(payment => payment.Receipt?.BlockNumber).ThenBy(payment => payment.Number).Take(MaxInPoll)];
 
     private Task RecordChainOutageAsync(List<Payment> payments, string? hindrance) =>
@@ -105,9 +112,13 @@ internal sealed class PaymentTracker(
                 ),
         ]);
 
-    private static bool IsIncluded(Payment payment) => payment.Phase() is PaymentPhase.Included;
+    private static bool IsIncludedInBlock(Payment payment) => payment.Phase() is PaymentPhase.Included;
 
-    private async Task<Refusal?> RecordAsync(IReadOnlyList<Payment> payments, ChainHead? head, CancellationToken cancellationToken)
+    private async Task<Refusal?> FetchAndStoreChainStatusAsync(
+        IReadOnlyList<Payment> payments,
+        ChainHead? head,
+        CancellationToken cancellationToken
+    )
     {
         if (!(await onChain.LookAsync(cancellationToken)).Is(out var find, out var refusal))
             return refusal;
@@ -129,17 +140,18 @@ internal sealed class PaymentTracker(
         var changes = new List<(Payment, Payment)>();
         foreach (var (payment, sighting) in payments.Zip(sightings))
         {
-            if (sighting is Sighting.Spent && dropper.MayBeSentElsewhere(payment))
+            if (sighting is Sighting.Spent && dropper.MayBeSentByOtherSite(payment))
             {
                 changes.Add((payment, payment.After(sighting)));
                 continue;
             }
 
-            // A restored database may have lost a signature, so an unsigned order whose nonce is spent becomes unknown, not dropped.
+            // A restored database may have lost a signature, so an unsigned order whose nonce is spent may have been paid, and isn't
+            // dropped.
             if (sighting is Sighting.Spent && payment.Order is not null && payment.NeedsRequest())
             {
                 await state.ChangeAsync(payment.Id, current => current.NeedsRequest() ? current.After(sighting) : current);
-                await dropper.CloseRequestAsync(payment, UsedUp, cancellationToken);
+                await dropper.CloseSigningRequestAsync(payment, UsedUp, cancellationToken);
                 continue;
             }
 
@@ -158,10 +170,10 @@ internal sealed class PaymentTracker(
                     continue;
             }
 
-            var after = await ApplySightingAsync(payment, sighting, cancellationToken);
+            var after = await ApplyChainStatusAsync(payment, sighting, cancellationToken);
             changes.Add((payment, after));
             if (head is not null && sighting is not Sighting.Unanswered)
-                _schedule.Note(after, head);
+                _schedule.RecordPoll(after, head);
         }
 
         await state.ChangeAsync(changes);
@@ -183,11 +195,11 @@ internal sealed class PaymentTracker(
         );
     }
 
-    private async Task<Payment> ApplySightingAsync(Payment payment, Sighting? sighting, CancellationToken cancellationToken)
+    private async Task<Payment> ApplyChainStatusAsync(Payment payment, Sighting? sighting, CancellationToken cancellationToken)
     {
         if (sighting is not Sighting.InBlock found)
             return sighting is null ? payment with { Hindrance = null } : payment.After(sighting);
-        var isClaimed = await state.Siblings.ClaimAsync(payment, found.Receipt.Hash);
+        var isClaimed = await state.Siblings.ClaimTransactionAsync(payment, found.Receipt.Hash);
         if (!isClaimed)
             return payment.InDoubt("its transaction counts for a payment of another account of this address, and the chain paid it once");
         if (await FindEarlierWithSameHashAsync(payment, found.Receipt) is { } twin)
@@ -195,7 +207,7 @@ internal sealed class PaymentTracker(
         if (found.Moves.IsEmpty)
             return payment.After(found);
 
-        // Token names are stored now, so that no later policy changes a statement. An unavailable key must not delay the payment.
+        // Token names are stored now, so that no later policy changes an account statement. An unavailable key must not delay the payment.
         var assets = await accountTerms.KnownAssetsAsync(cancellationToken);
         return payment.After(found with { Moves = [.. found.Moves.Select(assets.Named)] });
     }

@@ -33,7 +33,7 @@ internal sealed class HeldFunds(ChainLink chain, AccountState state, IDepositSto
         // account, the sweeper checks instead.
         var isScreened = terms.Rules?.DepositScreener is not null;
         var watch = isScreened && Account.Parent is null ? await store.FindWatchAsync(Account.Chain, cancellationToken) : null;
-        var held = await store.HeldAtAsync(Account.Chain, Account.Address, cancellationToken);
+        var held = await store.HeldAtAddressAsync(Account.Chain, Account.Address, cancellationToken);
         Held = held with { ReadThrough = held.IsWatched ? watch?.ReadThrough() : null, Rescan = watch?.RescanOf(Account.Name) };
         _holdsNothing = !isScreened && held.IsEmpty ? key.PolicyHash : null;
     }
@@ -83,7 +83,7 @@ internal sealed class HeldFunds(ChainLink chain, AccountState state, IDepositSto
             return kept;
 
         // A call of a token's contract could move any amount, so a token with held deposits allows only plain transfers.
-        return (!transfer.Data.IsEmpty || transfer.Built is not null) && Held.Has(transfer.To)
+        return (!transfer.Data.IsEmpty || transfer.Built is not null) && Held.HoldsAsset(transfer.To)
             ? new Refusal(
                 RefusalCode.WalletConflict,
                 $"a deposit of the token {transfer.To} is held, so it is paid only as an asset, without call data"

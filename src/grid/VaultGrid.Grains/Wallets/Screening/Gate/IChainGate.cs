@@ -20,5 +20,5 @@ internal sealed record Passage(Outflow? Outflow)
 /// <summary>Opens a chain's gate for screened funds. Every <see cref="ChainLink"/> implements it.</summary>
 internal interface IGateFactory
 {
-    IChainGate OpenGate(GateBooks books);
+    IChainGate CreateHeldFundsGuard(GateBooks books);
 }

@@ -46,7 +46,7 @@ internal sealed class ScreenedFunds(IGrainFactory grains, WalletChains chains, G
             return Passage.Unless(spending.Doubt("nobody can tell what this signature spends"));
         foreach (var chain in chains.All)
         {
-            if (await ((IGateFactory)chain).OpenGate(books).CheckAsync(named, spending, cancellationToken) is { } checkedThere)
+            if (await ((IGateFactory)chain).CreateHeldFundsGuard(books).CheckAsync(named, spending, cancellationToken) is { } checkedThere)
                 return checkedThere;
         }
 

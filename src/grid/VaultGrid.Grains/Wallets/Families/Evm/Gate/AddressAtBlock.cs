@@ -37,7 +37,7 @@ internal sealed class AddressAtBlock(EvmChain chain, IDepositStore store, Watche
     {
         _unsettled ??= await MovementsAsync(watch.Final + 1, cancellationToken);
         var coming = _unsettled.Where(one => one.Asset.Contract == contract && one.AwaitsHold()).Select(one => one.Amount).Total();
-        return (await store.HeldAtAsync(address.Chain, address.Address, cancellationToken)).Of(contract).Plus(coming);
+        return (await store.HeldAtAddressAsync(address.Chain, address.Address, cancellationToken)).HeldAmountOf(contract).Plus(coming);
     }
 
     /// <summary>The part of a balance that no recorded movement explains. It reads the address's whole history.</summary>

@@ -101,8 +101,8 @@ internal sealed class EvmGate(EvmLink chain, GateBooks books) : IChainGate
 
         // Unread code gets only the coin that is sent along. It reaches tokens as their contract, or by an allowance from before.
         var tokens = chain.Assets(spending.Policy.Rules!.Book).All.Select(asset => asset.ContractAddress).OfType<string>();
-        var held = await books.Deposits.HeldAtAsync(chain.Id, address, cancellationToken);
-        return tokens.All(token => token != effect.Contract && !held.Has(token));
+        var held = await books.Deposits.HeldAtAddressAsync(chain.Id, address, cancellationToken);
+        return tokens.All(token => token != effect.Contract && !held.HoldsAsset(token));
     }
 
     private async Task<List<WatchedAddress>> WatchersAsync(string address, CancellationToken cancellationToken) =>

@@ -1,0 +1,65 @@
+namespace VaultGrid.Grains.Wallets;
+
+/// <summary>Builds the transactions that speed up or cancel signed payments. Stores nothing.</summary>
+internal sealed class FeeReplacementBuilder(ChainLink chain, IChainAccount onChain, AccountPolicyReader accountTerms, TimeProvider time)
+{
+    /// <summary>
+    /// Builds the replacement of a payment's newest signed transaction. It gets a new signing request if the payment's approvals don't
+    /// cover it, or if <paramref name="needsNewApprovals"/> is set.
+    /// </summary>
+    public async Task<Outcome<PaymentVersion>> BuildAsync(
+        Payment payment,
+        ReplacePayment command,
+        bool needsNewApprovals,
+        CancellationToken cancellationToken
+    )
+    {
+        var (last, now) = (payment.LastSigned()!, time.GetUtcNow());
+        var cancels = command.Cancels || last.Cancels;
+        if (payment.Versions.Count(version => version.Cancels == cancels) >= WalletLimits.Versions)
+            return new Refusal(RefusalCode.WalletLimit, $"a payment is sped up at most {WalletLimits.Versions - 1} times");
+        if (!FeeCeilings.Parse(chain, command.FeeCeiling, last.FeeCeiling).Is(out var ceiling, out var refusal))
+            return refusal;
+        if (!(await accountTerms.ReadAsync(cancellationToken)).Is(out var terms, out refusal))
+            return refusal;
+        if (!(await onChain.ReplaceAsync(last, cancels, ceiling, cancellationToken)).Is(out var draft, out refusal))
+            return refusal;
+
+        var next = new PaymentVersion
+        {
+            Transaction = draft.Transaction,
+            Cancels = cancels,
+            MaxFee = draft.MaxFee,
+            FeeCeiling = ceiling,
+            Expires = terms.Expiry(null, now),
+        };
+        var approved = LastApprovedTransaction(payment);
+        var permit = GapPermit.Of(payment);
+        if (
+            !needsNewApprovals
+            && (approved is null ? permit?.Cover(next, terms, now) : terms.UnderApprovalsOf(approved, next, now)) is { } covered
+        )
+            return covered;
+
+        var subject = onChain.SubjectOf(draft.Transaction);
+        if (!terms.Explain(subject, draft.Transaction, cancels ? null : payment.PayeePath).Is(out var reading, out refusal))
+            return refusal;
+        if (terms.CheckPolicy(reading, now) is { } unpermitted)
+            return unpermitted;
+        if (approved is null && permit is null)
+            return next;
+        return terms.WithRequest(next, subject, $"{(cancels ? "cancels" : "speeds up")} payment {payment.Id} of {payment.Account}", now);
+    }
+
+    // Finds the payment's newest transaction with approvals of its own. If its nonce changed after approval, extracts the original request.
+    private static PaymentVersion? LastApprovedTransaction(Payment payment) =>
+        payment.Versions.LastOrDefault(version => version is { RequestId: not null, ApprovedIn: null, Hash: not null })
+        ?? (
+            payment is { Order: not null, Versions: [{ ApprovedIn: not null } moved, ..] }
+                ? moved with
+                {
+                    Request = ReplacementDocument.Parse(moved.Request.Span).Value.Request,
+                }
+                : null
+        );
+}

@@ -1,0 +1,47 @@
+using VaultGrid.Grains.Authorities;
+using VaultGrid.Model.Certificates;
+using VaultGrid.Model.Effects;
+
+namespace VaultGrid.Grains.Wallets;
+
+/// <summary>Reads the key, policy and address book under which an account pays, and remembers the last result.</summary>
+internal sealed class AccountPolicyReader(
+    IGrainFactory grains,
+    AuthoritiesView authorities,
+    ChainLink chain,
+    AccountState state,
+    TimeProvider time
+)
+{
+    public PaymentTerms? LastRead { get; private set; }
+
+    public Hash256? LastPolicyHash => LastRead?.Key?.PolicyHash;
+
+    public async Task<Outcome<PaymentTerms>> ReadAsync(CancellationToken cancellationToken)
+    {
+        if (state.Account.Key is null)
+            return LastRead ??= new PaymentTerms(state.Account, null, new AddressBook(null, chain), 0);
+        if (!(await WalletKey.FindAsync(grains, state.Account, LastRead?.Key, cancellationToken)).Is(out var key, out var refusal))
+            return refusal;
+
+        var trusted = await authorities.GetAsync(grains, fresh: false, cancellationToken);
+        var book = LastPolicyHash == key.PolicyHash ? LastRead!.Book : new AddressBook(key.Policy.Rules, chain);
+        var revocations = trusted?.ListNumber(CertificateRole.AdminCa, null, time.GetUtcNow()) ?? 0;
+        return LastRead = new PaymentTerms(state.Account, key, book, revocations);
+    }
+
+    /// <summary>The account's assets. While the key is unavailable, the tokens that only its policy names are missing.</summary>
+    public async Task<ChainAssets> KnownAssetsAsync(CancellationToken cancellationToken) =>
+        chain.Assets((await ReadAsync(cancellationToken)).Is(out var terms, out _) ? terms.Tokens : TokenBook.BuiltIn);
+
+    /// <summary>
+    /// The account's assets, including the tokens that its key's policy defines. Fails during a key outage rather than omit those.
+    /// </summary>
+    public async Task<Outcome<ChainAssets>> ReadAssetsOrRefuseAsync(CancellationToken cancellationToken)
+    {
+        var read = await ReadAsync(cancellationToken);
+        if (!read.Is(out var terms, out var refusal) && refusal.Code.IsRetriable())
+            return refusal;
+        return chain.Assets(terms?.Tokens ?? TokenBook.BuiltIn);
+    }
+}
