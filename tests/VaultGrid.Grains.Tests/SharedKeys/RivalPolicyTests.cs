@@ -2,33 +2,59 @@ using VaultGrid.Grains.Tests.Clusters;
 
 namespace VaultGrid.Grains.Tests.SharedKeys;
 
-[OnLoop]
+[OnLoop, Long]
 public sealed class RivalPolicyTests
 {
     private readonly WatchedCalls _calls = new();
 
-    [Theory, InlineData(false, RefusalCode.PolicySuperseded), InlineData(true, RefusalCode.GridUnavailable)]
-    public async Task Rival_of_a_change_that_one_holder_has_taken_reaches_nobody(bool isEvidenceLost, RefusalCode expected)
+    [Theory, InlineData(3), InlineData(4)]
+    public async Task Rival_of_a_change_that_one_holder_has_taken_reaches_nobody(int holders)
     {
-        await using var site = await VaultSite.StartClustersAsync(1, 3, _calls.Attach);
-        var (key, first) = await site.MakeSharedAsync("vault");
-        var winner = first.Next() with { Refresh = TimeSpan.FromDays(30) };
-        var rival = first.Next() with { Refresh = TimeSpan.FromDays(60) };
-        var change = site.Admins.ChangePolicy(key, first, winner);
-        Lose((node, kind) => kind == EnclaveCallKind.DescribeKey || (kind == EnclaveCallKind.Perform && node.Index > 1));
-        Assert.NotNull((await site.ExecuteAsync(change, winner.ToUtf8())).Refusal);
+        await using var site = await VaultSite.StartClustersAsync(1, holders, _calls.Attach);
+        var (key, winner, executeRival) = await ChangeAtOneHolderAsync(site);
 
-        Lose((_, kind) => isEvidenceLost && kind == EnclaveCallKind.DescribeKey);
-        var second = await site.ExecuteAsync(site.Admins.ChangePolicy(key, first, rival), rival.ToUtf8());
-        Assert.Equal(expected, second.Refusal?.Code);
-
+        Lose((node, kind) => kind == EnclaveCallKind.DescribeHolding && node.Index > 1);
+        Assert.Equal(RefusalCode.GridUnavailable, await executeRival());
+        Lose((_, kind) => kind == EnclaveCallKind.DescribeKey);
+        Assert.Equal(RefusalCode.GridUnavailable, await executeRival());
+        Lose((node, _) => node.Index == 1);
+        Assert.Equal(RefusalCode.GridUnavailable, await executeRival());
         _calls.Refuses = null;
-        Assert.Null((await site.ExecuteAsync(change, winner.ToUtf8())).Refusal);
+        Assert.Equal(RefusalCode.PolicySuperseded, await executeRival());
+
         foreach (var enclave in site.Enclaves)
         {
             var holding = await site.AskAsync(enclave.Node, new DescribeHoldingCall(key));
-            Assert.Equal(winner.Hash(), HoldingStatement.Parse(holding.Value.Statement.Span).Value.Policy);
+            Assert.Equal(winner, HoldingStatement.Parse(holding.Value.Statement.Span).Value.Policy);
         }
+    }
+
+    [Fact]
+    public async Task Holder_that_never_shows_its_policy_delays_another_change_by_two_minutes()
+    {
+        await using var site = await VaultSite.StartClustersAsync(1, 3, _calls.Attach);
+        var (_, _, executeRival) = await ChangeAtOneHolderAsync(site);
+        Lose((node, kind) => kind == EnclaveCallKind.DescribeKey && node.Index == 1);
+
+        for (var minutes = 0; minutes < 2; minutes++)
+        {
+            Assert.Equal(RefusalCode.GridUnavailable, await executeRival());
+            await Task.Delay(TimeSpan.FromSeconds(61), TestClock.Current, VaultSite.Cancellation);
+        }
+
+        Assert.Null(await executeRival());
+    }
+
+    private async Task<(Hash256 Key, Hash256 Policy, Func<Task<RefusalCode?>> ExecuteRival)> ChangeAtOneHolderAsync(VaultSite site)
+    {
+        var (key, first) = await site.MakeSharedAsync("vault");
+        var taken = first.Next() with { Refresh = TimeSpan.FromDays(30) };
+        var rival = first.Next() with { Refresh = TimeSpan.FromDays(60) };
+        Lose((node, kind) => kind == EnclaveCallKind.DescribeKey || (kind == EnclaveCallKind.Perform && node.Index > 1));
+        Assert.NotNull((await site.ExecuteAsync(site.Admins.ChangePolicy(key, first, taken), taken.ToUtf8())).Refusal);
+
+        var request = site.Admins.ChangePolicy(key, first, rival);
+        return (key, taken.Hash(), async () => (await site.ExecuteAsync(request, rival.ToUtf8())).Refusal?.Code);
     }
 
     private void Lose(Func<NodeId, EnclaveCallKind, bool> isLost) =>

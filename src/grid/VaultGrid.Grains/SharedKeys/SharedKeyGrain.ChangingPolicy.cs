@@ -6,11 +6,8 @@ namespace VaultGrid.Grains.SharedKeys;
 /// </content>
 internal sealed partial class SharedKeyGrain
 {
-    // A lying holder may claim a newer policy and never show it, so it delays a change only this long.
-    private static readonly TimeSpan EarlierChangeTimeout = TimeSpan.FromMinutes(2);
-
     private readonly GrainLock _policyChanges = new();
-    private DateTimeOffset? _awaitsEarlierChangeSince;
+    private readonly PolicyClaims _policyClaims = new();
 
     // The evidence may be one holder's word, which must not stop a change of the policy in force.
     private static bool IsOvertaken(ChangePolicyRequest change, KnownKey key) =>
@@ -35,17 +32,7 @@ internal sealed partial class SharedKeyGrain
         {
             // Across sites, AwaitTurnAsync does this.
             if (!IsAcrossSites(Known().Value))
-            {
-                var isFinished = await FinishEarlierChangeAsync(change, cancellationToken);
-                var now = desk.Time.GetUtcNow();
-                _awaitsEarlierChangeSince = isFinished ? null : _awaitsEarlierChangeSince ?? now;
-                if (now < _awaitsEarlierChangeSince + EarlierChangeTimeout)
-                    return new Refusal(
-                        RefusalCode.GridUnavailable,
-                        "an earlier change of the policy has reached only some holders; try again"
-                    );
-                _awaitsEarlierChangeSince = null;
-            }
+                await FinishEarlierChangeAsync(cancellationToken);
 
             var key = Known().Value;
             if (!IsAcrossSites(key) && IsOvertaken(change, key))
@@ -54,6 +41,8 @@ internal sealed partial class SharedKeyGrain
                 return new Refusal(RefusalCode.PolicySuperseded, $"{why}; make a new one");
             }
 
+            if (_policyClaims.HaveRivalOf(change, desk.Time.GetUtcNow()))
+                return new Refusal(RefusalCode.GridUnavailable, "an earlier change of the policy has reached only some holders; try again");
             return await PerformAtHoldersAsync(command, document, key, cancellationToken);
         }
         finally
@@ -67,15 +56,19 @@ internal sealed partial class SharedKeyGrain
     }
 
     // A change may have reached only some holders, or this silo's database may have forgotten it.
-    // False where lost calls have left a holder alone with a rival of this change.
-    private async Task<bool> FinishEarlierChangeAsync(ChangePolicyRequest change, CancellationToken cancellationToken)
+    private async Task FinishEarlierChangeAsync(CancellationToken cancellationToken)
     {
-        var before = await CatchUpAsync(Known().Value, cancellationToken);
-        if (before.Holdings.Told.All(said => said.PolicyNumber <= before.Key.Policy.Number))
-            return true;
-        var wereAnswered = await OfferPoliciesAsync(before, cancellationToken);
-        var after = await CatchUpAsync(Known().Value, cancellationToken);
-        return wereAnswered
-            || before.Holdings.Told.All(said => said.PolicyNumber <= after.Key.Policy.Number || said.Policy == change.NextPolicy);
+        var survey = await SurveyPoliciesAsync(cancellationToken);
+        if (survey.Holdings.Told.All(said => said.PolicyNumber <= survey.Key.Policy.Number))
+            return;
+        await OfferPoliciesAsync(survey, cancellationToken);
+        _ = await SurveyPoliciesAsync(cancellationToken);
+    }
+
+    private async Task<Survey> SurveyPoliciesAsync(CancellationToken cancellationToken)
+    {
+        var survey = await CatchUpAsync(Known().Value, cancellationToken);
+        _policyClaims.Record(survey.Holdings.Told, survey.Key.Policy.Number, desk.Time.GetUtcNow());
+        return survey;
     }
 }

@@ -172,24 +172,23 @@ internal sealed partial class SharedKeyGrain
             Signer.Stop();
     }
 
-    // A change of policy that reached too few holders to be believed is offered to the others, who verify it. False if a call was lost.
-    private async Task<bool> OfferPoliciesAsync(Survey survey, CancellationToken cancellationToken)
+    // A change of policy that reached too few holders to be believed is offered to the others, who verify it.
+    private async Task OfferPoliciesAsync(Survey survey, CancellationToken cancellationToken)
     {
         var (key, told) = (survey.Key, survey.Holdings.Told);
-        var refusals = new List<Refusal?>();
         foreach (var ahead in told.Where(said => said.PolicyNumber > key.Policy.Number).DistinctBy(said => said.Policy))
         {
-            var described = await desk.AskAsync(GrainFactory, ahead.Node, new DescribeKeyCall(ahead.Key), cancellationToken);
-            refusals.Add(described.Refusal);
-            if (!described.Is(out var evidence, out _))
+            if (
+                !(await desk.AskAsync(GrainFactory, ahead.Node, new DescribeKeyCall(ahead.Key), cancellationToken)).Is(
+                    out var evidence,
+                    out _
+                )
+            )
                 continue;
             var call = new LearnVersionCall(key.Certified, evidence, default, []) { Voucher = key.Voucher };
             var behind = told.Where(said => said.PolicyNumber < ahead.PolicyNumber);
-            var offers = await Task.WhenAll(behind.Select(said => desk.AskAsync(GrainFactory, said.Node, call, cancellationToken)));
-            refusals.AddRange(offers.Select(offer => offer.Refusal));
+            await Task.WhenAll(behind.Select(said => desk.AskAsync(GrainFactory, said.Node, call, cancellationToken)));
         }
-
-        return !refusals.Exists(refusal => refusal?.Code.IsRetriable() is true);
     }
 
     /// <summary>A key as it is known now, and what its holders have just said.</summary>
