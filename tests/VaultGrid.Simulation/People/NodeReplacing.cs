@@ -1,3 +1,5 @@
+using VaultGrid.Model.Certificates;
+
 namespace VaultGrid.Simulation;
 
 /// <summary>Makes every node of a site a member, in the order of the guides <c>grid init</c> and <c>node replace</c>.</summary>
@@ -62,7 +64,9 @@ internal sealed class NodeReplacing(Estate estate, Site site)
         {
             var pins = new NodeProvisioning("p256", Admins.Papers.Root.Der, [Admins.PolicyOf(site.Cluster).ToUtf8()]);
             var asked = await site.Grid.ProvisionNodeAsync(node, pins, default).OrSetback();
-            var certificate = Admins.Papers.Device(asked.Request.Span);
+
+            // Dated as the real CA does: an enclave tells by this whether another device may have used a key's totals before it.
+            var certificate = Admins.Papers.Device(asked.Request.Span, Admins.Papers.Now - RoleCertificate.ClockDifference);
             estate.Devices[node] = certificate.Parsed.Key.Hash;
             await site.Grid.CertifyNodeAsync(node, new NodeCertification(certificate.Der, Authorities), default).OrSetback();
             estate.World.Trace.Tell($"the operator has certified a new machine as node {node}");
