@@ -13,7 +13,8 @@ internal sealed class ProgressJudge(Business business)
     private IEnumerable<Withdrawal> Open => business.Withdrawals.All.Where(one => one is { End: null, IsExcused: false });
 
     /// <summary>The promise that a standstill breaks, where its kind has one of its own.</summary>
-    public Promise? NarrowPromise => Open.Any(one => one.Told == Cause.Gap) ? Promise.GapIsFilled : null;
+    public Promise? NarrowPromise =>
+        business.Withdrawals.All.Exists(one => one.Status?.Reason?.Kind == ReasonKind.NonceGap) ? Promise.GapIsFilled : null;
 
     /// <summary>Needs no lull: no mishap excuses a nonce that was taken in vain.</summary>
     public void CheckNonces()
