@@ -98,7 +98,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "Background job {{ $labels.name }} on {{ $labels.instance }} has not succeeded for {{ $value | humanizeDuration }}"
-          description: "Search that process's log for event 7361."
+          description: "Search that process's log for event 7361, or 5021 for a database outage."
       - alert: VaultGridRefusingWork
         expr: sum by (code) (rate(vaultgrid_relay_refusals_total{code=~"grid.unavailable|grid.overloaded"}[5m])) > 0
         for: 10m
