@@ -120,6 +120,10 @@ public sealed class ReasonTests
         Assert.Null(ErrorMessageParser.ParseExceededLimit(Quote));
     }
 
+    [Theory, InlineData(RefusalCode.PhaseRefused, Remedies.Retry), InlineData(RefusalCode.RevocationsOverdue, Remedies.Person)]
+    public void A_payment_needs_nobody_for_an_enclave_that_is_starting_but_a_person_for_overdue_lists(RefusalCode code, string remedy) =>
+        Assert.Equal(remedy, Unsigned.WaitingFor(new(code, "no")).WaitReason()?.Remedy);
+
     [Fact]
     public void A_reason_does_not_make_an_outage_final() =>
         Assert.Equal(SigningHold.None, new Refusal(RefusalCode.GridUnavailable, "no") { Reason = ReasonKind.ScreeningRefused }.Hold);

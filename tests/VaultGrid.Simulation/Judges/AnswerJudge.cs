@@ -38,12 +38,8 @@ internal sealed class AnswerJudge(Desk desk, DeskModel model)
         )
             World.Break(Promise.RefusalIsDue, $"{what}; that is a cause only for waiting");
         var promise = hasEnded ? Promise.RefusalIsDue : Promise.WaitNamesItsCause;
-        Judge(one, MayHaveLostKeeper(one, payment) ? Cause.Keeper : Causes.Of(payment), since, promise, what);
+        Judge(one, Causes.Of(payment), since, promise, what);
     }
-
-    // Once such a payment has its nonce, the grid tells a keeper's failure as any other outage.
-    private bool MayHaveLostKeeper(Withdrawal one, PaymentStatus payment) =>
-        one.GaveWay && payment is { Nonce: not null, Hash: null, Reason.Kind: ReasonKind.Outage } && model.MayLackKeeper;
 
     // A database that goes back brings a lifted freeze with it, until the next survey.
     private TimeSpan OldestUnseenLift(TimeSpan since) =>

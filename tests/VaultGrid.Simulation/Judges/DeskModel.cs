@@ -13,7 +13,7 @@ internal sealed class DeskModel(Scene scene, Desk desk)
 
     private readonly Dictionary<(Asset Asset, bool IsOwnCall), DailyTotal> _totals = [];
 
-    public bool MayLackKeeper =>
+    private bool MayLackKeeper =>
         desk.Estate.HasFormerHolders || desk.Estate.Enclaves.Any(node => !node.IsMember || !node.Awake.IsCompleted);
 
     private World World => desk.World;

@@ -33,7 +33,7 @@ public sealed record Refusal(RefusalCode Code, string Detail)
     public uint? ForeignCluster { get; init; }
 
     /// <summary>The reason of a payment that waits behind this refusal. Never null, so that nobody searches its sentence later.</summary>
-    public RefusalReason WaitReason() => Reason ?? ReasonKind.Other;
+    public RefusalReason WaitReason() => Reason ?? (Code == RefusalCode.PhaseRefused ? ReasonKind.Outage : ReasonKind.Other);
 
     /// <summary>The refusal of a whole batch, because one of its payouts is refused like this.</summary>
     public Refusal ForPayout(string id)

@@ -63,7 +63,7 @@ internal sealed class LedgerEntryApplier(
             await row.SaveReplicaAsync(replica);
         var hadAlarm = HasAlarm(replica.State);
         replica.FinishReplay();
-        if (hadAlarm || row.Account.Ledger is { IsBehind: true } or { IsMoving: true })
+        if (hadAlarm || row.Account.Ledger is { IsBehind: true } or { IsMoving: true } or { RescanFrom: not null })
             await row.SaveReplicaAsync(replica);
         return null;
 

@@ -284,7 +284,8 @@ internal static class PaymentDecisions
         verdict switch
         {
             SendVerdict.InsufficientFunds => ReasonKind.InsufficientFunds,
-            SendVerdict.Underpriced => ReasonKind.Underpriced,
+            SendVerdict.Underpriced or SendVerdict.ReplacementUnderpriced => ReasonKind.Underpriced,
+            SendVerdict.Rejected => ReasonKind.Other,
             _ => ReasonKind.BroadcastFailed,
         };
 

@@ -22,7 +22,10 @@ internal static class LedgerRefusals
         foreach (var node in Quorum.NodesOf(configurations))
         {
             if (round.ErrorFromNode(node) is { Code: RefusalCode.StoreTampered } damage)
-                return WithoutMajority($"'{account}' waits for a majority; at node {node}, {damage.Detail}");
+                return WithoutMajority($"'{account}' waits for a majority; at node {node}, {damage.Detail}") with
+                {
+                    Reason = ReasonKind.Other,
+                };
         }
 
         return NoMajority(account, configurations, round.Answered);

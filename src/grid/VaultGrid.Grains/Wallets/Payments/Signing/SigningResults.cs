@@ -18,7 +18,12 @@ internal sealed class SigningResults(WalletSigningRequests requests, IChainAccou
     {
         if (MayBeSignedDespiteError(refused, version))
             await MarkPossiblySignedAsync(payment, version);
-        return await RecordWaitReasonAsync(payment, version, refused.ToRefusal());
+
+        // No other node can sign in a keeper's place, so a retry doesn't help.
+        var refusal = refused.ToRefusal();
+        if (refusal.WaitReason().Kind == ReasonKind.Outage && await requests.IsRequiredSignerDownAsync(version))
+            refusal = refusal with { Reason = ReasonKind.KeeperUnavailable };
+        return await RecordWaitReasonAsync(payment, version, refusal);
     }
 
     /// <summary>

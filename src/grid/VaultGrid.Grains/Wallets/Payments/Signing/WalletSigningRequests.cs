@@ -60,4 +60,13 @@ internal sealed class WalletSigningRequests(
 
     /// <summary>True if nodes of another site hold the key that signs this transaction.</summary>
     public bool IsKeySharedWithOtherSite(PaymentVersion version) => !sites.All.IsEmpty && sites.HaveClusterOf(version.ReadRequest());
+
+    /// <summary>True if the request names the only nodes that may sign it (its keepers), and one of them can't sign now.</summary>
+    public async Task<bool> IsRequiredSignerDownAsync(PaymentVersion version)
+    {
+        if (version.ReadRequest() is not { Keepers: not null } request)
+            return false;
+        var missing = await WalletKeepers.MissingAsync(grains, request, CancellationToken.None);
+        return missing.Count > 0;
+    }
 }
