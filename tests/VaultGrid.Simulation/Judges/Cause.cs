@@ -36,7 +36,7 @@ internal enum Cause
 /// <summary>Translates the grid's reasons into the model's causes.</summary>
 internal static class Causes
 {
-    // A payment that has ended has only a sentence. The first row that fits counts.
+    // A payment that has ended has only a sentence, which a refusal may quote. The first row that fits counts.
     private static readonly (Cause Cause, string[] Words)[] Endings =
     [
         (Cause.EarlierPayment, ["later payments waited"]),
@@ -47,7 +47,7 @@ internal static class Causes
         (Cause.Cancellation, ["cancelled"]),
     ];
 
-    public static Cause Of(Refusal refusal) => Of(refusal.Reason);
+    public static Cause Of(Refusal refusal) => refusal.Reason is null ? OfEnding(refusal.Detail) : Of(refusal.Reason);
 
     public static Cause Of(PaymentStatus payment) =>
         PaymentStates.IsEnd(payment.State) ? OfEnding(payment.Detail ?? payment.State) : Of(payment.Reason);
