@@ -100,7 +100,7 @@ step('only a deposit is “held”: no node, share, payment or session is', asyn
   const cluster = await rest('/v1/clusters/1');
   const [safety] = (await rest('/v1/key-safety?name=treasury')).items;
   const lack = { holdersSummary: 'has 1 of 2; 1/1 is suspended', holdersRemedy: 'find out why a node is suspended' };
-  const detail = 'waits for another account of this address, which has nonce 0 and is held up';
+  const detail = 'waits for a payment of another account of this address, which has nonce 0 and is held up';
   const reason = { name: 'earlier-payment', remedy: 'time', nonce: 0 };
   const stuck = { ...(await order('delayed', { to: SUPPLIER })), state: 'sent', detail, reason };
   const answers = {
