@@ -14,13 +14,13 @@ public sealed class LedgerMacsTests
         var other = LedgerRecord.ForVote(2).Bytes;
         byte[] rewritten = [.. other.Span, .. stored.Span[other.Length..]];
 
-        Assert.True(IsSealed(Holder, stored));
-        Assert.False(IsSealed(Holder, rewritten));
-        Assert.False(IsSealed(Holder with { Node = NodeId.Parse("1/2") }, stored));
-        Assert.False(IsSealed(Holder with { Node = NodeId.Parse("2/1") }, stored));
-        Assert.False(IsSealed(Holder with { Hash = Hash256.Sha256([1]) }, stored));
+        Assert.True(HasValidMac(Holder, stored));
+        Assert.False(HasValidMac(Holder, rewritten));
+        Assert.False(HasValidMac(Holder with { Node = NodeId.Parse("1/2") }, stored));
+        Assert.False(HasValidMac(Holder with { Node = NodeId.Parse("2/1") }, stored));
+        Assert.False(HasValidMac(Holder with { Hash = Hash256.Sha256([1]) }, stored));
 
-        bool IsSealed(HolderFile file, ReadOnlyMemory<byte> record) => seals.Verify(file, [record]).Single().IsSealed;
+        bool HasValidMac(HolderFile file, ReadOnlyMemory<byte> record) => seals.Verify(file, [record]).Single().HasValidMac;
     }
 
     [Theory, InlineData("1/2"), InlineData("2/1")]

@@ -147,7 +147,7 @@ public sealed class LyingHolderTests
             Hash = hash,
         };
         var seals = new LedgerMacs(new(new()));
-        var shares = _world.Holders.Select(node => LedgerRecord.Create(seals.KeyShareFor(node)));
+        var shares = _world.Holders.Select(node => LedgerRecord.Create(seals.MacKeyShareFor(node)));
         file.AddRange(seals.AddMacs(end, [.. shares, record]).Select(one => (one.Stored, one.End)));
     }
 }

@@ -89,10 +89,10 @@ public sealed class PaymentMovesTests
                 .Select(fate => In(PaymentPhase.Sent)[0].ToJournalLine() with { Fate = fate, Hash = "0xf" })
                 .Where(note => !payment.IsLineAlreadyApplied(note))
                 .Select(note => payment.ApplyLines([note])),
-            PaymentTrigger.Placed when !payment.GivesWay => [],
-            PaymentTrigger.Signed or PaymentTrigger.Spent when payment.IsInquiry() => [],
+            PaymentTrigger.NonceAssigned when !payment.GivesWay => [],
+            PaymentTrigger.Signed or PaymentTrigger.Spent when payment.AwaitsNonceAfterScreening() => [],
             PaymentTrigger.Offered or PaymentTrigger.Mined when payment.LastSigned() is null => [],
-            _ => Decisions(trigger, payment.IsInquiry()).Select(payment.UnlessEnded),
+            _ => Decisions(trigger, payment.AwaitsNonceAfterScreening()).Select(payment.UnlessEnded),
         };
 
     private static IEnumerable<Decision> Decisions(PaymentTrigger trigger, bool isInquiry) =>
@@ -100,12 +100,12 @@ public sealed class PaymentMovesTests
         {
             PaymentTrigger.Screened => Enum.GetValues<ScreeningState>()
                 .Select(Decision (state) => one => one.Screened(Asked with { State = state })),
-            PaymentTrigger.Placed when isInquiry =>
+            PaymentTrigger.NonceAssigned when isInquiry =>
             [
-                one => one.PlacedForCaller(8, default),
-                one => one.PlacedForCaller(8, default).Screened(Asked),
+                one => one.WithNonceAfterScreening(8, default),
+                one => one.WithNonceAfterScreening(8, default).Screened(Asked),
             ],
-            PaymentTrigger.Placed => [one => one.Placed(7, Requested), one => one.Placed(8, WithOtherNonce)],
+            PaymentTrigger.NonceAssigned => [one => one.WithAssignedNonce(7, Requested), one => one.WithAssignedNonce(8, WithOtherNonce)],
             PaymentTrigger.Displaced => [one => one.Displaced(Requested, Requested), one => one.Displaced(WithOtherNonce, Requested)],
             PaymentTrigger.Signed => [WithSignature],
             PaymentTrigger.Withdrawn =>

@@ -8,7 +8,7 @@ internal sealed class AccountBalances(
     IChainAccount onChain,
     AccountPolicyReader accountTerms,
     ReservedFunds reserved,
-    HeldFunds held
+    ScreeningHolds held
 )
 {
     public async Task<Outcome<WalletPage<BalanceReport>>> ReadAsync(CancellationToken cancellationToken)

@@ -18,7 +18,7 @@ internal sealed class ActiveAccount
         Maintenance = new AccountMaintenance(state, Ledger, Barrier);
 
         // The components that build unsigned transactions.
-        var held = new HeldFunds(chain, state, stores.Deposits);
+        var held = new ScreeningHolds(chain, state, stores.Deposits);
         var onChain = chain.OpenAccount(state, held);
         var terms = new AccountPolicyReader(grains, keys.Authorities, chain, state, time);
         var gapOffers = new NonceGapPreapprovals(onChain, state);

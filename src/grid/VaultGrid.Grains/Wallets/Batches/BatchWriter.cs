@@ -17,7 +17,7 @@ internal sealed class BatchWriter(
     IChainAccount onChain,
     AccountState state,
     AccountPolicyReader accountTerms,
-    HeldFunds held,
+    ScreeningHolds held,
     NonceGapPreapprovals gapOffers,
     PaymentBuilder writer
 )

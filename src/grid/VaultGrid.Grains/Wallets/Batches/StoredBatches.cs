@@ -39,6 +39,6 @@ internal sealed class StoredBatches(IWalletStore store, AccountState state)
                 return (refusal, null);
             if (await CheckPayoutIdsUnusedAsync(built) is { } taken)
                 return (taken, null);
-            return (null, state.BuildCommit(built.Payouts) with { Batch = built.Batch });
+            return (null, state.ToDatabaseChange(built.Payouts) with { Batch = built.Batch });
         });
 }

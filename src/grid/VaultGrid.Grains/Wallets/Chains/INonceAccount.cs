@@ -20,7 +20,7 @@ internal interface INonceAccount : IChainAccount
     );
 
     /// <summary>Like <see cref="IChainAccount.DraftAsync"/>, for a payment whose nonce was deferred.</summary>
-    Task<Outcome<Func<Draft>>> PlaceAsync(Payment payment, CancellationToken cancellationToken);
+    Task<Outcome<Func<Draft>>> PrepareNonceAsync(Payment payment, CancellationToken cancellationToken);
 
     ulong NonceOf(PaymentVersion version);
 

@@ -46,7 +46,7 @@ internal sealed class ExternalTransactionCommands(
 
     public async Task<Outcome<WalletAccount>> SetKeyUsedElsewhereAsync(bool isUsedElsewhere)
     {
-        // If only this wallet uses the key, any of its transactions may have paid an order, even before the account was opened.
+        // If nobody else uses the key, each unknown transaction of the address may be a payment that the wallet has forgotten.
         await state.ChangeAccountAsync(account =>
             ExternalTransactionRules.Change(account, rule =>
                 rule with

@@ -10,7 +10,7 @@ internal abstract class BlockchainAdapter(string name, ChainSettings settings, T
         IGateFactory,
         ISweepFactory
 {
-    public abstract ISearchableAccount OpenAccount(AccountState state, HeldFunds screened);
+    public abstract ISearchableAccount OpenAccount(AccountState state, ScreeningHolds screened);
 
     public abstract IChainGate CreateHeldFundsGuard(GateBooks books);
 

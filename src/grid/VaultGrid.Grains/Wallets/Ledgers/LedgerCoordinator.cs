@@ -188,14 +188,14 @@ internal sealed class LedgerCoordinator(
             return readFailure;
         if (!_log!.Exists)
             return null;
-        if (await ReplicateToKeyNodesAsync() is { } replicationFailure)
+        if (await CatchUpAndReconfigureAsync() is { } replicationFailure)
             return replicationFailure;
         return await AppendBacklogAsync();
     }
 
     // Copies the log to the key's nodes, and makes them the voters once a majority has it. Copying runs outside the lock, so payments go
     // on.
-    private async Task<Refusal?> ReplicateToKeyNodesAsync()
+    private async Task<Refusal?> CatchUpAndReconfigureAsync()
     {
         var nodes = await holders.OrVotersAsync(Account);
         var applied = row.Replica.LastApplied;

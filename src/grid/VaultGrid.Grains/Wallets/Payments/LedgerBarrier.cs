@@ -79,7 +79,7 @@ internal sealed class LedgerBarrier(AccountState state, ILedger ledger, PayoutEn
 
     private async Task<Refusal?> CommitDroppedPaymentsAsync()
     {
-        var dropped = await state.FindDroppedAsync(state.Account.Untold);
+        var dropped = await state.FindDroppedPaymentsAsync(state.Account.Untold);
         var dropEntries = new List<WalletNote>();
         foreach (var payment in dropped)
             dropEntries.Add(await entries.OfAsync([payment]));

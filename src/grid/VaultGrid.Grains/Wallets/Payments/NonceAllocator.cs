@@ -9,8 +9,8 @@ namespace VaultGrid.Grains.Wallets;
 /// <see cref="AssignAfterApprovalAsync"/>.
 /// </item>
 /// <item>
-/// If its caller signs and it waits for a screener without a nonce, once it is cleared and its caller or a reviewer calls:
-/// <see cref="AssignAfterScreeningAsync"/>.
+/// If its caller signs and it waits for a screener without a nonce, once a reviewer has cleared it, or its caller repeats the cleared
+/// order: <see cref="AssignAfterScreeningAsync"/>.
 /// </item>
 /// </list>
 /// The nonce is the first free one, unless the order names another. It is chosen under the account's lock, and stored before any signing.
@@ -93,12 +93,12 @@ internal sealed class NonceAllocator(IChainAccount onChain, AccountState state, 
     {
         var stored = await StoreDeferredNonceAsync(
             payment,
-            current => current.IsInquiry() ? withNonce(current) : current,
+            current => current.AwaitsNonceAfterScreening() ? withNonce(current) : current,
             cancellationToken
         );
         if (!stored.Is(out var assigned, out var refusal))
             return refusal;
-        if (assigned.IsInquiry())
+        if (assigned.AwaitsNonceAfterScreening())
             return LedgerRefusals.Stale;
         return await DropIfOtherAccountHasNonceAsync(assigned, cancellationToken);
     }
@@ -109,7 +109,7 @@ internal sealed class NonceAllocator(IChainAccount onChain, AccountState state, 
     public async Task<Outcome<Func<Draft>>> PrepareDeferredNonceAsync(Payment payment, CancellationToken cancellationToken)
     {
         await state.Siblings.RefreshAsync();
-        return await ((INonceAccount)onChain).PlaceAsync(payment, cancellationToken);
+        return await ((INonceAccount)onChain).PrepareNonceAsync(payment, cancellationToken);
     }
 
     /// <summary>Drops a new batch's payouts if another account of the same address has taken one of their nonces meanwhile.</summary>
@@ -140,7 +140,7 @@ internal sealed class NonceAllocator(IChainAccount onChain, AccountState state, 
         var version = payment.Versions[0];
         if (!PublicBytes.Equal(draft.Transaction.Span, version.Transaction.Span))
             version = PaymentTerms.Under(version, version with { Transaction = draft.Transaction });
-        return payment.Placed(draft.Nonce, version);
+        return payment.WithAssignedNonce(draft.Nonce, version);
     }
 
     private async Task<Outcome<Payment>> StoreDeferredNonceAsync(

@@ -35,13 +35,13 @@ internal static class PaymentDecisions
         var screened = payment with { Screening = screening with { Verdicts = [.. verdicts] } };
         if (screening.Hindrance() is { } uncleared)
             return screened.WaitingFor(uncleared);
-        if (screened.IsInquiry())
+        if (screened.AwaitsNonceAfterScreening())
             return screened with { Detail = "it is cleared: repeat the order to sign it", Reason = ReasonKind.CallerSignature };
         return screened.WaitingForSigner();
     }
 
     /// <summary>An approved payment that gave way takes a nonce, with the transaction that has it.</summary>
-    public static Payment Placed(this Payment payment, ulong? nonce, PaymentVersion version) =>
+    public static Payment WithAssignedNonce(this Payment payment, ulong? nonce, PaymentVersion version) =>
         payment with
         {
             GivesWay = false,
@@ -50,8 +50,8 @@ internal static class PaymentDecisions
         };
 
     /// <summary>An inquiry takes a nonce. A verdict names the nonce, so the one that it has counts no more.</summary>
-    public static Payment PlacedForCaller(this Payment payment, ulong? nonce, ReadOnlyMemory<byte> transaction) =>
-        payment.Placed(nonce, payment.Versions[0] with { Transaction = transaction }) with
+    public static Payment WithNonceAfterScreening(this Payment payment, ulong? nonce, ReadOnlyMemory<byte> transaction) =>
+        payment.WithAssignedNonce(nonce, payment.Versions[0] with { Transaction = transaction }) with
         {
             IsPrompt = true,
             Screening = null,

@@ -17,8 +17,8 @@ internal static class PaymentMoves
     [
         new(Inquiry, Screened, Inquiry),
         new(WithCaller, Screened, WithCaller),
-        new(Inquiry, Placed, WithCaller),
-        new([GivesWay], Placed, [AwaitsApprovals, Renumbered]),
+        new(Inquiry, NonceAssigned, WithCaller),
+        new([GivesWay], NonceAssigned, [AwaitsApprovals, Renumbered]),
         new([AwaitsApprovals, Renumbered], Displaced, [GivesWay]),
         new([.. WithCaller, .. WithRequest, .. SpentUnsigned, AwaitsReplacement, Unknown], Signed, [AwaitsNode]),
         new([.. Inquiry, .. WithCaller, .. WithRequest, .. SpentUnsigned], Withdrawn, [Dropped]),

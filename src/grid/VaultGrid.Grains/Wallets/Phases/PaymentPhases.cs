@@ -24,8 +24,8 @@ internal static class PaymentPhases
             _ => throw new ArgumentOutOfRangeException(nameof(payment), payment.State, "Not a payment's state."),
         };
 
-    /// <summary>True where its caller is to sign it, and it has no nonce yet.</summary>
-    public static bool IsInquiry(this Payment payment) => payment.Phase() is Inquiring or AwaitsRepetition;
+    /// <summary>True for a payment that its caller is to sign, and that gets its nonce only after screening.</summary>
+    public static bool AwaitsNonceAfterScreening(this Payment payment) => payment.Phase() is Inquiring or AwaitsRepetition;
 
     /// <summary>True where the caller is to bring its first signature. Such a payment may reach the chain without the wallet.</summary>
     public static bool NeedsCaller(this Payment payment) =>

@@ -7,7 +7,7 @@ internal enum PaymentTrigger
     Screened,
 
     /// <summary>It takes a nonce.</summary>
-    Placed,
+    NonceAssigned,
 
     /// <summary>Another account of its address took that nonce at the same time.</summary>
     Displaced,

@@ -7,7 +7,7 @@ namespace VaultGrid.Grains.Wallets;
 /// <summary>Adds a MAC to each log record, so that a node can't forge records in its copy (Ledgers/SPEC.md, "Seals").</summary>
 internal sealed class LedgerMacs(LedgerReplica replica)
 {
-    private const int SealLength = 16;
+    private const int MacLength = 16;
 
     // Each node's Shamir shares of the log's MAC key, even from unverified records: nothing verifies until two shares recover the key.
     private readonly Dictionary<NodeId, ImmutableArray<Hash256>> _shares = replica.State.Files.ToDictionary(
@@ -19,13 +19,13 @@ internal sealed class LedgerMacs(LedgerReplica replica)
 
     /// <summary>Parses a stored record without verifying its MAC. Returns null for malformed bytes.</summary>
     public static LedgerRecord? ParseWithoutVerifying(ReadOnlyMemory<byte> stored) =>
-        stored.Length < SealLength ? null : LedgerRecord.Parse(stored[..^SealLength]);
+        stored.Length < MacLength ? null : LedgerRecord.Parse(stored[..^MacLength]);
 
     /// <summary>With one or two nodes, log MACs aren't required: a lone survivor's single share could not recover the MAC key.</summary>
     public static bool IsMacOptionalForNode(NodeId node, ImmutableArray<NodeId> holders) => holders.Length <= 2 && holders.Contains(node);
 
     /// <summary>The node's share of the current MAC key. Generates the key if the ledger has none.</summary>
-    public Hash256 KeyShareFor(NodeId node)
+    public Hash256 MacKeyShareFor(NodeId node)
     {
         if (Keys.IsEmpty)
             replica.AddMacKeys([MacKeySharing.Generate()]);
@@ -55,12 +55,12 @@ internal sealed class LedgerMacs(LedgerReplica replica)
         var at = file.EndPosition();
         foreach (var (record, stored) in records.Zip(page))
         {
-            var seal = stored[^SealLength..];
-            var sealer = Keys.Where(key => CryptographicOperations.FixedTimeEquals(ComputeMac(key, file.Node, at, record), seal.Span))
+            var mac = stored[^MacLength..];
+            var macKey = Keys.Where(key => CryptographicOperations.FixedTimeEquals(ComputeMac(key, file.Node, at, record), mac.Span))
                 .Cast<Hash256?>()
                 .FirstOrDefault();
             at = at.After(stored.Span);
-            verified.Add(new(record, stored, at, sealer));
+            verified.Add(new(record, stored, at, macKey));
         }
 
         return verified;
@@ -70,7 +70,7 @@ internal sealed class LedgerMacs(LedgerReplica replica)
     private static byte[] ComputeMac(Hash256 key, NodeId node, LedgerPosition at, LedgerRecord record)
     {
         var message = new WireWriter().U64(node.Cluster.Number).U64(node.Index).Hash(at.Hash).Fixed(record.Bytes.Span);
-        return HMACSHA256.HashData(key.AsSpan(), message.Written)[..SealLength];
+        return HMACSHA256.HashData(key.AsSpan(), message.Written)[..MacLength];
     }
 
     private void CollectKeyShare(NodeId node, Hash256 share)
@@ -90,7 +90,7 @@ internal sealed class LedgerMacs(LedgerReplica replica)
 /// <param name="Key">The key under which the record's MAC verifies; null if no known key does.</param>
 internal sealed record FiledRecord(LedgerRecord Record, ReadOnlyMemory<byte> Stored, LedgerPosition End, Hash256? Key)
 {
-    public bool IsSealed => Key is not null;
+    public bool HasValidMac => Key is not null;
 
     public bool IsEntry => Record.Kind == LedgerRecordKind.Entry;
 

@@ -5,7 +5,7 @@ namespace VaultGrid.Grains.Wallets;
 /// <summary>
 /// Reads ahead in a node's log whose first MAC key is lost. A later valid MAC proves that a leader accepted the earlier records.
 /// </summary>
-internal sealed class LogMacLookahead(ILogHost host, LedgerReplica replica, LedgerMacs seals)
+internal sealed class LogMacLookahead(ILogHost host, LedgerReplica replica, LedgerMacs macs)
 {
     private readonly HashSet<(NodeId, LedgerPosition)> _vouched = [];
     private readonly Dictionary<NodeId, (LedgerPosition End, int Keys)> _failedSearches = [];
@@ -24,9 +24,9 @@ internal sealed class LogMacLookahead(ILogHost host, LedgerReplica replica, Ledg
         {
             passed.Add((file.Node, file.EndPosition()));
             var read = await host.AppendAsync(file.Node, file.EndPosition(), []);
-            if (!read.Is(out var page, out _) || seals.Verify(file, page.Notes) is not [_, ..] received)
+            if (!read.Is(out var page, out _) || macs.Verify(file, page.Notes) is not [_, ..] received)
                 return false;
-            if (received.Exists(one => one.IsSealed))
+            if (received.Exists(one => one.HasValidMac))
             {
                 _vouched.UnionWith(passed);
                 return true;

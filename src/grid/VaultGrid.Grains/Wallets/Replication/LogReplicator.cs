@@ -9,21 +9,21 @@ namespace VaultGrid.Grains.Wallets;
 internal sealed class LogReplicator(ILogHost host, LedgerReplica replica, LogEntryTree tree)
 {
     private static readonly Refusal Inconsistent = new(RefusalCode.GridUnavailable, "the holder's answer contradicts its ledger file");
-    private static readonly Refusal Unsealed = new(
+    private static readonly Refusal InvalidMac = new(
         RefusalCode.GridUnavailable,
         "the holder's ledger file has records without a valid seal"
     );
 
     private readonly Dictionary<NodeId, SharedCall<Outcome<HolderFile>>> _syncs = [];
     private readonly HashSet<NodeId> _reachable = [];
-    private readonly LedgerMacs _seals = new(replica);
+    private readonly LedgerMacs _macs = new(replica);
     private ImmutableArray<NodeId> _trustedByOperator = [];
     private Leadership? _leadership;
 
     /// <summary>Null unless this replica is a candidate or the leader. Seeing a higher term ends both.</summary>
     public Leadership? Leadership => _leadership?.Term == replica.CurrentTerm ? _leadership : null;
 
-    private LogMacLookahead Lookahead => field ??= new(host, replica, _seals);
+    private LogMacLookahead Lookahead => field ??= new(host, replica, _macs);
 
     public void SetLeadership(Leadership leadership) => _leadership = leadership;
 
@@ -136,7 +136,7 @@ internal sealed class LogReplicator(ILogHost host, LedgerReplica replica, LogEnt
     private List<LedgerRecord> MissingKeyShareAndVoteRecords(HolderFile file, Leadership leadership)
     {
         var records = new List<LedgerRecord>();
-        var share = _seals.KeyShareFor(file.Node);
+        var share = _macs.MacKeyShareFor(file.Node);
         if (!file.Pieces.Contains(share))
             records.Add(LedgerRecord.Create(share));
         if (file.Label == 0)
@@ -152,13 +152,13 @@ internal sealed class LogReplicator(ILogHost host, LedgerReplica replica, LogEnt
     private async Task<Outcome<bool>> CompareAndAppendAsync(NodeId node, List<LedgerRecord> records)
     {
         var file = replica.State.LogStateOfNode(node);
-        var sent = _seals.AddMacs(file, records).ToList();
+        var sent = _macs.AddMacs(file, records).ToList();
         _reachable.Remove(node);
         var answer = await host.AppendAsync(node, file.EndPosition(), sent.ConvertAll(one => one.Stored));
         if (!answer.Is(out var page, out var refusal))
             return refusal;
 
-        var received = _seals.Verify(file, page.Notes);
+        var received = _macs.Verify(file, page.Notes);
         var next = page.Fit switch
         {
             LedgerFit.AtEnd when received.Count == 0 => sent.Aggregate(file, FollowerLogs.ApplyRecord),
@@ -170,16 +170,16 @@ internal sealed class LogReplicator(ILogHost host, LedgerReplica replica, LogEnt
             return Inconsistent;
 
         // A valid MAC also vouches for the entries before it, which the leader that wrote the MAC had accepted.
-        var isTrusted = received.Exists(one => !one.IsSealed) && await MaySkipMacCheckAsync(node);
-        var endsUnsealed = received.FindLast(one => one.IsSealed || one.IsEntry) is { IsSealed: false };
-        if (!isTrusted && endsUnsealed)
+        var isTrusted = received.Exists(one => !one.HasValidMac) && await MaySkipMacCheckAsync(node);
+        var endsWithoutMac = received.FindLast(one => one.HasValidMac || one.IsEntry) is { HasValidMac: false };
+        if (!isTrusted && endsWithoutMac)
         {
             if (!await Lookahead.HasLaterValidMacAsync(next, page.End))
                 return MarkMacCheckFailed(node);
         }
 
         _reachable.Add(node);
-        foreach (var filed in received.Where(one => isTrusted || one.IsSealed || one.IsEntry))
+        foreach (var filed in received.Where(one => isTrusted || one.HasValidMac || one.IsEntry))
             ProcessFollowerRecord(filed);
         next = next with { IsDoubted = false };
         if (next != file)
@@ -207,7 +207,7 @@ internal sealed class LogReplicator(ILogHost host, LedgerReplica replica, LogEnt
     {
         if (replica.State.LogStateOfNode(node) is { IsDoubted: false } file)
             replica.UpdateFile(file with { IsDoubted = true });
-        return Unsealed;
+        return InvalidMac;
     }
 
     private void ProcessFollowerRecord(FiledRecord filed)

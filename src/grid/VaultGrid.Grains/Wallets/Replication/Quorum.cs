@@ -2,13 +2,14 @@ namespace VaultGrid.Grains.Wallets;
 
 /// <summary>
 /// The commit rule and the majorities behind it. A <see cref="Roster"/> is a Raft configuration, a <see cref="RosterSeat"/> a voter, and a
-/// <see cref="NotePlace"/> an entry's term and index. Pure.
+/// <see cref="NotePlace"/> an entry's term and index. A <see cref="HolderFile"/> is the state of a node's log, with that node's voter id
+/// (<c>Label</c>) and the newest term in which it has voted (<c>Term</c>). Pure.
 /// </summary>
 internal static class Quorum
 {
     /// <summary>
-    /// The commit rule: a quorum's logs end in the entry, and are still in the entry's term. An entry that a later leader has merely copied
-    /// to a majority can still be overwritten (Raft, figure 8). Committing an entry commits all entries before it.
+    /// The commit rule: a quorum's logs end in the entry, and those voters have voted in no later term. An entry that a later leader has
+    /// merely copied to a majority can still be overwritten (Raft, figure 8). Committing an entry commits all earlier ones.
     /// </summary>
     public static bool IsCommitted(NotePlace entry, ImmutableArray<Roster> configurations, IReadOnlyList<HolderFile> answered) =>
         HasQuorum(configurations, answered, file => file.Tip == entry && file.Term == entry.Term);

@@ -188,8 +188,8 @@ internal sealed class ReplicatedLog
             return newest;
         }
 
-        var hasNewSealKey = keys != Replica.State.SealKeys;
-        if (asksAll && !hasNewSealKey)
+        var hasNewMacKey = keys != Replica.State.SealKeys;
+        if (asksAll && !hasNewMacKey)
             return NoMajority(configurations, round);
         return await ReadMajorityAsync();
     }

@@ -2,7 +2,7 @@ using VaultGrid.Grains.Approvals;
 
 namespace VaultGrid.Grains.Wallets;
 
-/// <summary>Withholds a deferred nonce while the payment would spend deposits that are frozen, or not cleared by screening.</summary>
+/// <summary>Gives a payment no transaction nonce while it would spend deposits that are frozen, or not cleared by screening.</summary>
 internal sealed class HeldFundsCheck(WalletSigningRequests requests, DepositGate gate) : IPaymentCheck
 {
     public async Task<Refusal?> BeforeSigningAsync(SigningCandidate candidate, CancellationToken cancellationToken)

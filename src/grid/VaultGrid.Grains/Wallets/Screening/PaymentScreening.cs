@@ -109,7 +109,7 @@ internal sealed class PaymentScreening(
         var reading = SigningReader.Read(onChain.SubjectOf(version.Transaction), path, version.Transaction.Span, terms.Tokens).Value;
         var request = version.RequestId is null ? null : RecentRequests.Read(version.Request.Span).Value;
         var sheet = ScreeningSheet.Of(terms.Key!.Key, reading, request);
-        return payment.IsInquiry()
+        return payment.AwaitsNonceAfterScreening()
             ? sheet with
             {
                 Kind = SheetKind.Inquiry,

@@ -75,7 +75,7 @@ internal sealed class PaymentScreeningVerdicts(
     /// </summary>
     public async Task<Outcome<Payment>> AssignNonceIfClearedAsync(Payment payment, bool fillsGaps, CancellationToken cancellationToken)
     {
-        if (!payment.IsInquiry())
+        if (!payment.AwaitsNonceAfterScreening())
             return payment;
         if (!(await accountTerms.ReadAsync(cancellationToken)).Is(out var terms, out _))
             return payment;
@@ -85,7 +85,7 @@ internal sealed class PaymentScreeningVerdicts(
         if (required is not null && IsOutdated(payment.Screening!, required))
         {
             var resubmitted = await state.ChangeAsync(payment.Id, current =>
-                current.IsInquiry() ? screening.WithNewCase(current, required.Screeners, terms) : current
+                current.AwaitsNonceAfterScreening() ? screening.WithNewCase(current, required.Screeners, terms) : current
             );
             return await ApplyAsync(resubmitted, cancellationToken);
         }
@@ -121,7 +121,7 @@ internal sealed class PaymentScreeningVerdicts(
         Payment WithNonce(Payment current)
         {
             var draft = draftWithNonce();
-            var next = current.PlacedForCaller(draft.Nonce, draft.Transaction);
+            var next = current.WithNonceAfterScreening(draft.Nonce, draft.Transaction);
             return screening.Begin(NonceGapPreapprovals.AttachToPayment(next, gapOffers.ChooseFillableNonces([next], fillerFee, terms)));
         }
     }

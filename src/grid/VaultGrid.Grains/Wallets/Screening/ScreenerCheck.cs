@@ -1,6 +1,6 @@
 namespace VaultGrid.Grains.Wallets;
 
-/// <summary>Withholds a deferred nonce until the screener that the policy requires has recently cleared the payment.</summary>
+/// <summary>Gives a payment no transaction nonce until the screener that the policy requires has recently cleared the payment.</summary>
 internal sealed class ScreenerCheck(WalletSigningRequests requests, PaymentScreening screening) : IPaymentCheck
 {
     public async Task<Refusal?> BeforeSigningAsync(SigningCandidate candidate, CancellationToken cancellationToken)

@@ -112,7 +112,7 @@ internal sealed partial class AccountState(IWalletStore store, WalletAccount acc
         store.ListEndedFromAsync(Account.Name, block, CancellationToken.None);
 
     /// <summary>Finds dropped payments, and skips each whose id has been ordered again.</summary>
-    public async Task<List<Payment>> FindDroppedAsync(IEnumerable<UntoldDrop> drops)
+    public async Task<List<Payment>> FindDroppedPaymentsAsync(IEnumerable<UntoldDrop> drops)
     {
         var found = new List<Payment>();
         foreach (var drop in drops)
@@ -166,7 +166,7 @@ internal sealed partial class AccountState(IWalletStore store, WalletAccount acc
             if (!build(known).Is(out var built, out var refusal))
                 return (refusal, null);
             var payment = PaymentCommitRules.WithTimestamp(built, time);
-            return (payment, BuildCommit([payment]));
+            return (payment, ToDatabaseChange([payment]));
         });
 
     /// <summary>Applies a change to the current version of a payment, unless the payment has finished.</summary>
@@ -229,7 +229,7 @@ internal sealed partial class AccountState(IWalletStore store, WalletAccount acc
     public void InvalidateRunningCommands() => Generation++;
 
     /// <summary>The commit that stores these payments, with the account's counters brought up to date.</summary>
-    public AccountChange BuildCommit(IReadOnlyList<Payment> payments) =>
+    public AccountChange ToDatabaseChange(IReadOnlyList<Payment> payments) =>
         new(payments.Aggregate(Account, (next, payment) => PaymentCommitRules.UpdateAccountCounters(next, payment, time)), payments);
 
     /// <summary>
@@ -297,7 +297,7 @@ internal sealed partial class AccountState(IWalletStore store, WalletAccount acc
         var now = time.GetUtcNow();
 
         // A dropped payment's event is deferred until the ledger has the drop, since a backend may refund on that event.
-        var published = await FindDroppedAsync(Account.Untold.Except(change.Account.Untold));
+        var published = await FindDroppedPaymentsAsync(Account.Untold.Except(change.Account.Untold));
         var isDeferred = changed.ToLookup(payment => payment.IsDroppedOrder() && !change.Noted.Contains(payment.Id));
         var next = PaymentCommitRules.WithPendingDropEvents(change.Account, changed, isDeferred[true]) with
         {

@@ -50,13 +50,13 @@ internal sealed class LedgerRestorer(IWalletStore store, IChainAccount onChain, 
                 return (false, null);
             state.InvalidateRunningCommands();
             if (stored?.IsSameOrderAs(decisive) is true)
-                return (true, state.BuildCommit([state.TransitionPayment(stored, stored.ApplyLines(lines), isRecovery: true)]));
+                return (true, state.ToDatabaseChange([state.TransitionPayment(stored, stored.ApplyLines(lines), isRecovery: true)]));
 
             // A restored payment is numbered no lower than its legacy journal records, or they would seem to be of a later order with its
             // id.
             var before = Math.Max(state.Account.Payments, lines.Max(line => line.Number) - 1);
             var restored = build(state.Account with { Payments = before }).ApplyLines(lines);
-            return (true, state.BuildCommit([PaymentCommitRules.WithTimestamp(restored, time)]));
+            return (true, state.ToDatabaseChange([PaymentCommitRules.WithTimestamp(restored, time)]));
         });
 
     private async Task<LedgerPaymentReplay> CommitAsync(AccountState.LedgerReplayHandle access, LedgerPaymentReplay replay)
@@ -69,7 +69,7 @@ internal sealed class LedgerRestorer(IWalletStore store, IChainAccount onChain, 
         [
             .. replay.Changed.Select(payment => payment.Receipt is null ? PaymentCommitRules.WithTimestamp(payment, time) : payment),
         ];
-        var next = state.BuildCommit(changed).Account;
+        var next = state.ToDatabaseChange(changed).Account;
         if (changed.Where(payment => !payment.LostEnds.IsEmpty && !payment.HasEnded()).Min(payment => payment.Nonce) is { } reopened)
             next = next with { FinalNonces = Math.Min(next.FinalNonces, reopened) };
         var isStored = await access.TryCommitAsync(new(next, changed) { Noted = replay.ReplayedIds });

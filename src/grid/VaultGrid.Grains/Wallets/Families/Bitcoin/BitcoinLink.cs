@@ -132,7 +132,7 @@ internal sealed class BitcoinLink(string name, ChainSettings settings, TimeProvi
         ));
     }
 
-    public override ISearchableAccount OpenAccount(AccountState state, HeldFunds screened) =>
+    public override ISearchableAccount OpenAccount(AccountState state, ScreeningHolds screened) =>
         new UtxoAccount(_client, AccountOf(state.Account), state, screened, Recent, _time);
 
     public override string? SweepFault(OrderSweeps order) =>

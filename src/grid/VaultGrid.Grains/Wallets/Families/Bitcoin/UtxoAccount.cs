@@ -12,7 +12,7 @@ internal sealed partial class UtxoAccount(
     BitcoinChain chain,
     BitcoinAccount account,
     AccountState state,
-    HeldFunds screened,
+    ScreeningHolds screened,
     RecentSpends recent,
     TimeProvider time
 ) : ISearchableAccount

@@ -54,7 +54,7 @@ internal sealed partial class EvmAccount
             var (drafts, nonce) = (new List<Draft>(), mined);
             foreach (var (one, transfer) in prepared.Zip(transfers))
             {
-                nonce = FirstBeside(others, nonce);
+                nonce = FirstFreeNonce(others, nonce);
                 var transaction = one.WithNonce(nonce).Transaction;
                 drafts.Add(
                     new Draft(transaction.EncodeUnsigned(), one.MostFee, transfer.Amount!.Value, nonce++)

@@ -9,7 +9,7 @@ namespace VaultGrid.Grains.Wallets;
 /// An address on an EVM chain. There is no counter that could run ahead: a payment takes the lowest nonce that neither the chain nor a
 /// payment under way has.
 /// </summary>
-internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountState state, HeldFunds screened, TimeProvider time)
+internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountState state, ScreeningHolds screened, TimeProvider time)
     : INonceAccount,
         ISearchableAccount
 {
@@ -98,11 +98,11 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountSt
                 return lackOfToken;
 
             var wanted = transfer.Built?.Nonce;
-            var nonce = FirstBeside(others, Math.Max(mined, wanted ?? 0));
+            var nonce = FirstFreeNonce(others, Math.Max(mined, wanted ?? 0));
             if (wanted is not null && nonce != wanted)
                 return new Refusal(
                     RefusalCode.WalletConflict,
-                    $"nonce {wanted} is used, or another payment has it; the first free one is {FirstBeside(others, mined)}"
+                    $"nonce {wanted} is used, or another payment has it; the first free one is {FirstFreeNonce(others, mined)}"
                 );
 
             // No cancellation can be mined behind a gap, so a mistyped nonce would hold its amount for good.
@@ -113,7 +113,7 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountSt
                 );
 
             var authorised = transaction.AuthorisedNoncesOf(_address);
-            if (authorised.Where((one, place) => one != nonce + 1 + (ulong)place || FirstBeside(others, one) != one).Any())
+            if (authorised.Where((one, place) => one != nonce + 1 + (ulong)place || FirstFreeNonce(others, one) != one).Any())
                 return new Refusal(
                     RefusalCode.WalletConflict,
                     $"the transaction gets nonce {nonce}, so the account's own authorisations need the nonces right after it, "
@@ -159,14 +159,14 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountSt
             : new Draft(next.EncodeUnsigned(), fee);
     }
 
-    public async Task<Outcome<Func<Draft>>> PlaceAsync(Payment payment, CancellationToken cancellationToken)
+    public async Task<Outcome<Func<Draft>>> PrepareNonceAsync(Payment payment, CancellationToken cancellationToken)
     {
         if (!(await MinedAsync(cancellationToken)).Is(out var mined, out var refusal))
             return refusal;
         var (version, transaction) = (payment.Versions[0], EthereumTransaction.DecodeUnsigned(payment.Versions[0].Transaction.Span).Value);
         return new Func<Draft>(() =>
         {
-            var nonce = FirstBeside(Unmined(mined, payment.Caller), mined);
+            var nonce = FirstFreeNonce(Unmined(mined, payment.Caller), mined);
             return new Draft(transaction.WithNonce(nonce).EncodeUnsigned(), version.MaxFee, payment.Amount, nonce);
         });
     }
@@ -227,7 +227,7 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountSt
             }
             : null;
 
-    public ulong? FirstUnsignedNonce() => FirstBeside(state.PaymentsFromNonce(_mined).Where(payment => payment.CanBeSent()), _mined);
+    public ulong? FirstUnsignedNonce() => FirstFreeNonce(state.PaymentsFromNonce(_mined).Where(payment => payment.CanBeSent()), _mined);
 
     public async Task<SendAnswer> SendAsync(PaymentVersion version, CancellationToken cancellationToken)
     {
@@ -272,7 +272,7 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountSt
     }
 
     // A payment that is in a block holds none: where it was cancelled, its further nonces are free again.
-    private ulong FirstBeside(IEnumerable<Payment> payments, ulong mined)
+    private ulong FirstFreeNonce(IEnumerable<Payment> payments, ulong mined)
     {
         var nonce = Math.Max(mined, state.Account.FinalNonces);
         var held = payments

@@ -108,7 +108,7 @@ internal sealed class EvmLink : BlockchainAdapter, IBalanceHistory
         CancellationToken cancellationToken
     ) => new EvmHoldings(_client, depositAddresses.Prepend(account.Address), assets).SumAsync(blocks, cancellationToken);
 
-    public override ISearchableAccount OpenAccount(AccountState state, HeldFunds screened) =>
+    public override ISearchableAccount OpenAccount(AccountState state, ScreeningHolds screened) =>
         new EvmAccount(_client, this, state, screened, _time);
 
     public override Outcome<Transfer> WithBuilt(Transfer transfer, OrderPayment order, WalletAccount account) =>

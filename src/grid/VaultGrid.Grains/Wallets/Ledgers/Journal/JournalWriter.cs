@@ -8,7 +8,7 @@ internal sealed class JournalWriter(IGrainFactory grains, TimeProvider time)
 {
     private const int EntriesPerCall = WalletNotesCall.Limit / 2;
 
-    // One enclave's disk is enough to go on. The others get this long, so that a node that hangs holds no payment up.
+    // The legacy journal needs one enclave's acknowledgement. The others get this long, so that a hung node delays no payment.
     private static readonly TimeSpan StragglerTimeout = TimeSpan.FromMilliseconds(250);
 
     /// <summary>Returns null once each entry is stored by at least one node, or if there is no node to ask.</summary>

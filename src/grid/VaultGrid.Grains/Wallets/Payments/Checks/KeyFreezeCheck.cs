@@ -2,7 +2,7 @@ using VaultGrid.Grains.Freezes;
 
 namespace VaultGrid.Grains.Wallets;
 
-/// <summary>Makes payments wait while their key is frozen. No deferred nonce is assigned meanwhile, and no policy delay starts.</summary>
+/// <summary>Makes payments wait while their key is frozen. Meanwhile none gets a transaction nonce or starts a policy delay.</summary>
 internal sealed class KeyFreezeCheck(FreezeView freezes) : IPaymentCheck
 {
     public Task<Refusal?> BeforeSigningAsync(SigningCandidate candidate, CancellationToken cancellationToken) =>

@@ -2,7 +2,7 @@ using VaultGrid.Model.Json;
 
 namespace VaultGrid.Grains.Wallets;
 
-/// <summary>Starts the delay that the policy imposes on an approved payment, and withholds a deferred nonce until the delay ends.</summary>
+/// <summary>Starts the policy's delay for an approved payment, and gives the payment no transaction nonce until the delay ends.</summary>
 internal sealed class PolicyDelayCheck(WalletSigningRequests requests, IChainAccount onChain, AccountState state, TimeProvider time)
     : IPaymentCheck
 {

@@ -1,6 +1,6 @@
 namespace VaultGrid.Grains.Wallets;
 
-/// <summary>Withholds a deferred nonce while one of the nodes that must sign it (<see cref="NonceKeepers"/>) is down.</summary>
+/// <summary>Gives a payment no transaction nonce while one of the nodes that must sign it (<see cref="NonceKeepers"/>) is down.</summary>
 internal sealed class RequiredSignersOnlineCheck(IGrainFactory grains) : IPaymentCheck
 {
     public async Task<Refusal?> BeforeSigningAsync(SigningCandidate candidate, CancellationToken cancellationToken)

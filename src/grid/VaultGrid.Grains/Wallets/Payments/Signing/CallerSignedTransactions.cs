@@ -24,7 +24,7 @@ internal sealed class CallerSignedTransactions(
     {
         if (payment.Batch?.Carrier is not null)
             return new Refusal(RefusalCode.WalletSignature, "a batch's transaction is signed under its approvals, and not brought");
-        if (payment.IsInquiry())
+        if (payment.AwaitsNonceAfterScreening())
             return new Refusal(RefusalCode.WalletSignature, "the payment has no nonce until it is cleared, and its order is repeated");
 
         // A payment whose nonce is assigned only after approval has reserved none yet, so another payment may have the very same

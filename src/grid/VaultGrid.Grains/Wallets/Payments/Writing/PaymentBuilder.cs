@@ -14,7 +14,7 @@ internal sealed class PaymentBuilder(
     IChainAccount onChain,
     AccountState state,
     AccountPolicyReader accountTerms,
-    HeldFunds held,
+    ScreeningHolds held,
     NonceGapPreapprovals gapOffers,
     TimeProvider time
 )

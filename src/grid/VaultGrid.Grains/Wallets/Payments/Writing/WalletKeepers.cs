@@ -1,6 +1,9 @@
 namespace VaultGrid.Grains.Wallets;
 
-/// <summary>Finds the nodes that can keep a payment's nonce (<see cref="NonceKeepers"/>).</summary>
+/// <summary>
+/// Chooses the only nodes that may sign a payment which is approved without a nonce (<see cref="NonceKeepers"/>). Each stores the first
+/// nonce that it signs and refuses any other, so the approval pays once.
+/// </summary>
 internal static class WalletKeepers
 {
     /// <summary>As many serving nodes as sign together; null where there are too few, or where the key is dealt or across sites.</summary>

@@ -4,7 +4,7 @@ namespace VaultGrid.Grains.Wallets;
 /// Keeps deposits that screening holds out of an account's payments. At the account's own address only their amount is reserved, or anybody
 /// could stop all payouts by sending dust.
 /// </summary>
-internal sealed class HeldFunds(ChainLink chain, AccountState state, IDepositStore store)
+internal sealed class ScreeningHolds(ChainLink chain, AccountState state, IDepositStore store)
 {
     private Hash256? _holdsNothing;
     private (HeldDeposits Of, HashSet<string> Outpoints) _coins = (HeldDeposits.None, []);
