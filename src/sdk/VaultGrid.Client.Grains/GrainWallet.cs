@@ -61,7 +61,11 @@ internal sealed partial class GrainWallet(IGrainFactory grains, string caller) :
             () =>
                 Door.SubmitAsync(
                     account,
-                    new SubmitSignature(payment, signature.Transaction) { Call = signature.Call ?? default },
+                    new SubmitSignature(payment, signature.Transaction)
+                    {
+                        Call = signature.Call ?? default,
+                        IsDeclined = signature.Declined is true,
+                    },
                     cancellationToken
                 ),
             Mapping.ToStatus

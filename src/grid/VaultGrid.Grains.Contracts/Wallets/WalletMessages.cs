@@ -69,7 +69,12 @@ public sealed record ReplacePayment(
     [property: Id(4)] string? Replaces,
     [property: Id(5)] bool GivesUp,
     [property: Id(6)] bool FreesId
-);
+)
+{
+    /// <summary>True asks the key's quorum to approve the replacement of a payment that an own call has signed.</summary>
+    [Id(7)]
+    public bool ByQuorum { get; init; }
+}
 
 /// <summary>Brings the signed form of a payment's transaction.</summary>
 [GenerateSerializer, Immutable, Alias("vg.wallet.signature.v1")]
@@ -78,6 +83,10 @@ public sealed record SubmitSignature([property: Id(0)] string Id, [property: Id(
     /// <summary>The caller's own call that had it signed, if that names gaps.</summary>
     [Id(2)]
     public ReadOnlyMemory<byte> Call { get; init; }
+
+    /// <summary>True where the transaction is an unsigned replacement that the caller won't sign.</summary>
+    [Id(3)]
+    public bool IsDeclined { get; init; }
 }
 
 /// <summary>A chain: its name in the settings, its id, and its coin's symbol.</summary>

@@ -10,6 +10,10 @@ internal sealed class WalletReplaceCommand : LeafCommand
         "--fee-ceiling AMOUNT",
         "A higher ceiling, in the chain's coin; administrators approve the new ceiling"
     );
+    private readonly Option<bool> _byQuorum = Inputs.Flag(
+        "--by-quorum",
+        "For a payment that an own call has signed: have administrators approve, instead of that client"
+    );
     private readonly Option<bool> _freeId = Inputs.Flag(
         "--free-id",
         "Only drop the payment if it is not signed, and let the id be ordered again"
@@ -37,6 +41,9 @@ internal sealed class WalletReplaceCommand : LeafCommand
             Replaces = before.Hash,
             FreeId = run.Get(_freeId),
             GiveUp = run.Get(_giveUp),
+
+            // Relays of earlier releases refuse a member that they don't know, even if it is false.
+            ByQuorum = run.Get(_byQuorum) ? true : null,
         };
         var replaced = await (
             _cancels ? orders.CancelAsync(account, id, order, run.Cancellation) : orders.SpeedUpAsync(account, id, order, run.Cancellation)

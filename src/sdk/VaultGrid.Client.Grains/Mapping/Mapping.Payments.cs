@@ -7,7 +7,10 @@ internal static partial class Mapping
     public static partial OrderPayment ToCommand(PaymentOrder order, string caller);
 
     public static ReplacePayment ToCommand(ReplacementOrder order, string payment, bool cancels, string caller) =>
-        new(payment, cancels, caller, order.FeeCeiling, order.Replaces, cancels && order.GiveUp is true, cancels && order.FreeId is true);
+        new(payment, cancels, caller, order.FeeCeiling, order.Replaces, cancels && order.GiveUp is true, cancels && order.FreeId is true)
+        {
+            ByQuorum = order.ByQuorum is true,
+        };
 
     public static Outcome<PaymentState> ToPaymentState(string name)
     {

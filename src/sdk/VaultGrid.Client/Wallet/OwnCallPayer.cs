@@ -148,12 +148,21 @@ public sealed class OwnCallPayer
 
     /// <summary>
     /// Signs the transaction that a payment waits for, such as a replacement, as far as it does what the payment says. Of a call with data,
-    /// the rules alone judge the data.
+    /// the rules alone judge the data. A speed-up or cancellation that is refused is taken back.
     /// </summary>
-    public Task<Outcome<PaymentStatus>> SignAsync(PaymentStatus payment, CancellationToken cancellationToken)
+    public async Task<Outcome<PaymentStatus>> SignAsync(PaymentStatus payment, CancellationToken cancellationToken)
     {
         ArgumentNullException.ThrowIfNull(payment);
-        return SignAsync(_account, payment, order: null, payeePath: null, cancellationToken);
+        var signed = await SignAsync(_account, payment, order: null, payeePath: null, cancellationToken).ConfigureAwait(false);
+        if (
+            IsRefusedForLong(signed.Refusal) && payment is { RequestId: null, State: not PaymentStates.Unsigned, Unsigned: { } replacement }
+        )
+        {
+            var declined = new SignedPayment(replacement) { Declined = true };
+            _ = await _grid.Wallet.SubmitSignedAsync(_account.Name, payment.Id, declined, cancellationToken).ConfigureAwait(false);
+        }
+
+        return signed;
     }
 
     /// <summary>Signs; a payment whose first transaction is refused gives its nonce and its id back.</summary>
@@ -166,10 +175,7 @@ public sealed class OwnCallPayer
     )
     {
         var signed = await SignAsync(from, payment, order, payeePath, cancellationToken).ConfigureAwait(false);
-
-        // A freeze can last for days, so a frozen payment doesn't keep its nonce either.
-        var isRefused = signed.Refusal is { Hold: SigningHold.Blocked or SigningHold.Final } or { Code: RefusalCode.KeyFrozen };
-        if (isRefused && payment is { RequestId: null, State: PaymentStates.Unsigned })
+        if (IsRefusedForLong(signed.Refusal) && payment is { RequestId: null, State: PaymentStates.Unsigned })
             _ = await _grid
                 .Wallet.CancelAsync(from.Name, payment.Id, new ReplacementOrder { FreeId = true }, cancellationToken)
                 .ConfigureAwait(false);
@@ -212,6 +218,10 @@ public sealed class OwnCallPayer
             signed = signed with { Call = call!.Request };
         return await _grid.Wallet.SubmitSignedAsync(from.Name, payment.Id, signed, cancellationToken).ConfigureAwait(false);
     }
+
+    // A freeze can last for days, so nothing is left waiting for its end either.
+    private static bool IsRefusedForLong(Refusal? refusal) =>
+        refusal is { Hold: SigningHold.Blocked or SigningHold.Final } or { Code: RefusalCode.KeyFrozen };
 
     // The wallet looks a name up. Payees change while a payer lives, so the policy of today says whether it did so truly.
     private async Task<Refusal?> CheckNameAsync(string to, string shownTo, CancellationToken cancellationToken)

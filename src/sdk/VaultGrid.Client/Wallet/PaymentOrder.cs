@@ -92,6 +92,12 @@ public sealed record ReplacementOrder
 
     /// <summary>In cancelling: a payment whose state is <c>unknown</c> is followed no more, whether it was paid or not.</summary>
     public bool? GiveUp { get; init; }
+
+    /// <summary>
+    /// For a payment that an own call has signed: files a request that the key's administrators approve, instead of waiting for another
+    /// own call.
+    /// </summary>
+    public bool? ByQuorum { get; init; }
 }
 
 /// <summary>A signature that the caller brings.</summary>
@@ -100,4 +106,9 @@ public sealed record SignedPayment(ReadOnlyMemory<byte> Transaction)
 {
     /// <summary>The own call that had it signed, if that names <see cref="PaymentStatus.Gaps"/>. The wallet fills them under it.</summary>
     public ReadOnlyMemory<byte>? Call { get; init; }
+
+    /// <summary>
+    /// True where <see cref="Transaction"/> is an unsigned speed-up or cancellation that the caller won't sign. The wallet discards it.
+    /// </summary>
+    public bool? Declined { get; init; }
 }

@@ -55,10 +55,14 @@ internal sealed partial class PaymentSending(
 
     private static string TransactionHashOf(Payment payment) => payment.LastSigned()!.Hash!;
 
+    // The cancellation is signed when the freeze is lifted, and must then reach the nodes first.
+    private static bool IsCancelledInFreeze(Payment payment) =>
+        payment is { State: PaymentState.AwaitsNode, Reason.Kind: ReasonKind.Frozen } && payment.Pending() is { Cancels: true };
+
     private List<Payment> Sendable()
     {
         var firstUnsigned = onChain.FirstUnsignedNonce();
-        var signed = state.Open.Where(payment => payment.CanBeSent() && !(payment.Nonce > firstUnsigned));
+        var signed = state.Open.Where(payment => payment.CanBeSent() && !(payment.Nonce > firstUnsigned) && !IsCancelledInFreeze(payment));
         return [.. signed.OrderBy(payment => payment.Nonce).ThenBy(payment => payment.Number)];
     }
 

@@ -16,7 +16,7 @@ internal sealed class FeeReplacementBuilder(ChainLink chain, IChainAccount onCha
     {
         var (last, now) = (payment.LastSigned()!, time.GetUtcNow());
         var cancels = command.Cancels || last.Cancels;
-        if (payment.Versions.Count(version => version.Cancels == cancels) >= WalletLimits.Versions)
+        if (payment.Versions.Count(version => version.Hash is not null && version.Cancels == cancels) >= WalletLimits.Versions)
             return new Refusal(RefusalCode.WalletLimit, $"a payment is sped up at most {WalletLimits.Versions - 1} times");
         if (!FeeCeilings.Parse(chain, command.FeeCeiling, last.FeeCeiling).Is(out var ceiling, out var refusal))
             return refusal;
@@ -46,8 +46,13 @@ internal sealed class FeeReplacementBuilder(ChainLink chain, IChainAccount onCha
             return refusal;
         if (terms.CheckPolicy(reading, now) is { } unpermitted)
             return unpermitted;
-        if (approved is null && permit is null)
+        if (approved is null && permit is null && !command.ByQuorum)
             return next;
+        if (terms.Key is null)
+            return new Refusal(
+                RefusalCode.WalletConflict,
+                $"the key of '{payment.Account}' is not in the grid, so no quorum can sign for it"
+            );
         return terms.WithRequest(next, subject, $"{(cancels ? "cancels" : "speeds up")} payment {payment.Id} of {payment.Account}", now);
     }
 

@@ -35,7 +35,7 @@ internal sealed class PaymentReplacer(
             return await CancelAndReleaseIdAsync(payment, command.Caller, cancellationToken);
         if (IsRepeatedCommand(payment, command))
             return payment;
-        if (command.Cancels && payment.State != PaymentState.Unknown)
+        if (command.Cancels && payment.State == PaymentState.AwaitsSignature)
             payment = await dropper.DropPendingAsync(payment, $"cancelled by {command.Caller}", cancellationToken);
         if (command.Cancels && payment.State == PaymentState.Dropped)
             return payment;
@@ -54,11 +54,21 @@ internal sealed class PaymentReplacer(
             await pipeline.SignAndSendAsync(replaced, skipsBackoff: true, cancellationToken);
     }
 
-    private static bool IsRepeatedCommand(Payment payment, ReplacePayment command) =>
-        command.Cancels
+    private static bool IsRepeatedCommand(Payment payment, ReplacePayment command)
+    {
+        if (!command.Cancels && payment.Versions[..^1].Any(IsReplacedBySignedTransaction))
+            return true;
+        if (payment.Phase() is PaymentPhase.AwaitsReplacement && payment.Pending() is { RequestId: null } offer)
+            return AsksForOffer(offer);
+        return command.Cancels
             ? payment.Versions[^1].Cancels && payment.State is not (PaymentState.Final or PaymentState.Reverted)
-            : payment.Versions[..^1].Any(version => version.Hash == command.Replaces)
-                || (payment.Pending() is not null && payment.Versions.Length > 1);
+            : payment.Pending() is not null && payment.Versions.Length > 1;
+
+        bool IsReplacedBySignedTransaction(PaymentVersion version) => version.Hash == command.Replaces && version != payment.LastSigned();
+
+        // A replacement that waits for its caller's signature may have been refused since. So it stands in only for the same command.
+        bool AsksForOffer(PaymentVersion offer) => !command.ByQuorum && offer.Cancels == (command.Cancels || payment.LastSigned()!.Cancels);
+    }
 
     // A Bitcoin batch is one transaction, which can't be sped up or cancelled for a single payout.
     private async Task<Outcome<Payment>> ReplaceBatchTransactionAsync(
@@ -93,7 +103,12 @@ internal sealed class PaymentReplacer(
         if (!written.Is(out var next, out var refusal))
             return refusal;
 
+        // An earlier replacement that is still unsigned makes way only now, so that a refused command changes nothing.
         var replaced = payment.LastSigned()!.Hash;
+        payment = await dropper.DropPendingAsync(payment, $"{command.Caller} ordered another replacement", cancellationToken);
+        if (payment.LastSigned()!.Hash != replaced)
+            return await ReplaceByFeeAsync(payment, command, needsNewApprovals, cancellationToken);
+
         payment = await AddReplacementAsync(payment, next);
         if (!payment.Awaits(next))
             return new Refusal(RefusalCode.WalletConflict, WhyNotReplaceable(payment) ?? "somebody else has just replaced it");

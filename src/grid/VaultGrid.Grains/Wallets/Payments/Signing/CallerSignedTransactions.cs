@@ -9,16 +9,23 @@ internal sealed class CallerSignedTransactions(
     PaymentPipeline pipeline
 )
 {
-    /// <summary>Verifies, stores and broadcasts a signed transaction. Idempotent.</summary>
+    /// <summary>Verifies, stores and broadcasts a signed transaction, or discards a declined replacement. Idempotent.</summary>
     public async Task<Outcome<Payment>> SubmitAsync(SubmitSignature command, CancellationToken cancellationToken)
     {
         if (await state.FindAsync(command.Id) is not { } payment)
             return WalletRefusals.NoPayment(state.Account.Name, command.Id);
+        if (command.IsDeclined)
+            return await state.ChangeAsync(payment.Id, current => WithoutDeclinedReplacement(current, command.Transaction));
         var accepted = await VerifyAndStoreAsync(payment, command.Transaction, command.Call);
         if (!accepted.Is(out var signed, out var refusal))
             return refusal;
         return await pipeline.SignAndSendAsync(signed, skipsBackoff: false, cancellationToken);
     }
+
+    private static Payment WithoutDeclinedReplacement(Payment payment, ReadOnlyMemory<byte> declined) =>
+        payment is { Versions: [_, .., { Hash: null, RequestId: null } offer] } && PublicBytes.Equal(offer.Transaction.Span, declined.Span)
+            ? payment.Without(offer, "its caller has not signed the replacement")
+            : payment;
 
     private async Task<Outcome<Payment>> VerifyAndStoreAsync(Payment payment, ReadOnlyMemory<byte> bytes, ReadOnlyMemory<byte> call)
     {
