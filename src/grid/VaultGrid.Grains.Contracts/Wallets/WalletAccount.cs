@@ -67,6 +67,10 @@ public sealed record WalletAccount
     [Id(13)]
     public string? Alarm { get; init; }
 
+    /// <summary>Set while its signed payments wait behind a nonce that doesn't move. Names the obstacle and the way out.</summary>
+    [Id(72), Droppable]
+    public string? StandstillAlarm { get; init; }
+
     /// <summary>The fingerprint of the master key above a user's own Bitcoin account; its signer finds its inputs by it.</summary>
     [Id(14)]
     public uint? MasterFingerprint { get; init; }

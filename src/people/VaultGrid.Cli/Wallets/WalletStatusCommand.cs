@@ -32,6 +32,6 @@ internal sealed class WalletStatusCommand()
         var wallet = run.Grid.Wallet;
         var ledgers = await wallet.GetLedgersAsync(run.Cancellation).OrEnd();
         var accounts = await Listing.AllAsync(page => wallet.ListAccountsAsync(page, run.Cancellation), new PageQuery()).OrEnd();
-        return LedgerText.Report(ledgers, accounts.ToDictionary(account => account.Name, account => account.StrangerAlarm));
+        return LedgerText.Report(ledgers, accounts.ToDictionary(account => account.Name));
     }
 }

@@ -34,6 +34,8 @@ internal static class WalletText
             report.Field("used", "also elsewhere: strangers hold no order back");
         if (account.StrangerAlarm is { } held)
             report.Field("alarm", held);
+        if (account.StandstillAlarm is { } standstill)
+            report.Field("alarm", standstill);
         return account.Alarm is { } alarm ? report.Field("alarm", alarm) : report;
     }
 

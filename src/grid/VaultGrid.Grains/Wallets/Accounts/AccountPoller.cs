@@ -9,7 +9,9 @@ internal sealed class AccountPoller(ActiveAccount account, TimeProvider time)
     private long _polls;
 
     public bool HasWork =>
-        State.HasUnderWay || account.BatchSigning.HasOpenRequests || State.Account is not { WatchedUntil: null, Untold.IsEmpty: true };
+        State.HasUnderWay
+        || account.BatchSigning.HasOpenRequests
+        || State.Account is not { WatchedUntil: null, Untold.IsEmpty: true, StandstillAlarm: null };
 
     private AccountState State => account.State;
 
@@ -68,6 +70,8 @@ internal sealed class AccountPoller(ActiveAccount account, TimeProvider time)
         if (account.Tracker.HasReadChain)
             await account.NonceGapFiller.FillAsync(isFullPoll, cancellationToken);
         await account.FeeBumper.BumpDueAsync(cancellationToken);
+        if (account.Tracker.HasReadChain || State.Open.Count == 0)
+            await account.Standstill.UpdateAsync();
         if (IsReorgWatchOver(State.Account))
             await State.ChangeAccountAsync(row => IsReorgWatchOver(row) ? row with { WatchedUntil = null } : row);
         return null;

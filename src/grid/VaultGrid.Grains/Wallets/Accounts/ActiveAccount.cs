@@ -29,7 +29,7 @@ internal sealed class ActiveAccount
         var external = new ExternalTransactions(stores.External, stores.Wallet, stores.Deposits, state);
         var finder = onChain.OpenFinder(external, new AccountHistoryCheck(grains, state, Ledger));
         var externalCheck = new DoublePaymentCheck(onChain, finder, external, state, chain.PollInterval, time);
-        var checks = checkOrder.Create(state, onChain, externalCheck, screening);
+        var checks = checkOrder.Create(state, onChain, terms, externalCheck, screening);
 
         // Signing, broadcasting and tracking.
         var locks = new RequestLocks();
@@ -46,8 +46,9 @@ internal sealed class ActiveAccount
         // The components that unblock waiting payments: fee bumps, nonce gap fillers, policy changes and screening verdicts.
         Replacer = new PaymentReplacer(onChain, state, new FeeReplacementBuilder(chain, onChain, terms, time), dropper, Pipeline);
         FeeBumper = new FeeBumper(chain, onChain, state, Replacer);
-        var fillerWriter = new NonceGapFillerBuilder(chain, onChain, state, terms, writer);
+        var fillerWriter = new NonceGapFillerBuilder(chain, onChain, state, terms, held, writer);
         NonceGapFiller = new NonceGapFiller(onChain, state, terms, fillerWriter, nonces, dropper, Pipeline, time);
+        Standstill = new StandstillWatch(onChain, state, time);
         Policy = new PolicyWatch(state, terms, dropper, () => NonceGapFiller.IsBackingOff, time);
         Verdicts = new PaymentScreeningVerdicts(state, terms, screening, nonces, gapOffers, dropper, Barrier, time);
         Poller = new AccountPoller(this, time);
@@ -98,6 +99,8 @@ internal sealed class ActiveAccount
     public FeeBumper FeeBumper { get; }
 
     public NonceGapFiller NonceGapFiller { get; }
+
+    public StandstillWatch Standstill { get; }
 
     public PolicyWatch Policy { get; }
 

@@ -4,27 +4,39 @@ using VaultGrid.Grains.Freezes;
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>
-/// The checks of a payment, in order. A waiting payment shows the reason of the first check that refuses. Held funds, required signing
-/// nodes, the policy's delay and the screener are checked here only while the nonce is deferred; afterwards, the attempt to sign meets
-/// them.
+/// The checks of a payment, in order. A waiting payment shows the reason of the first check that refuses. A payment whose nonce is
+/// deferred gets that nonce only when all pass, so that it can be signed and mined at once. For a payment that has its nonce, only the
+/// freeze, the approvals and external transactions are checked here; the attempt to sign meets the rest.
 /// </summary>
 internal sealed class PaymentCheckFactory(
     IGrainFactory grains,
     WalletSigningRequests requests,
     FreezeView freezes,
     DepositGate gate,
+    TotalsPreview totals,
     TimeProvider time
 )
 {
-    public PaymentChecks Create(AccountState state, IChainAccount onChain, DoublePaymentCheck externalCheck, PaymentScreening screening) =>
+    public PaymentChecks Create(
+        AccountState state,
+        IChainAccount onChain,
+        AccountPolicyReader terms,
+        DoublePaymentCheck externalCheck,
+        PaymentScreening screening
+    ) =>
         new([
             new KeyFreezeCheck(freezes),
-            // Reads the policy and its delay, which HeldFundsCheck and PolicyDelayCheck use.
+            // Reads the policy and its delay, which later checks use.
             new ApprovalsCheck(requests, state, time),
             new HeldFundsCheck(requests, gate),
             externalCheck,
             new RequiredSignersOnlineCheck(grains),
             new PolicyDelayCheck(requests, onChain, state, time),
+            // May raise the fee, which the next two checks count.
+            new FeeCheck(requests, onChain, terms, time),
+            new FundsCheck(onChain),
+            new SpendingLimitsCheck(requests, onChain, terms, totals),
+            // Last, since a verdict gets stale while a payment waits for anything else.
             new ScreenerCheck(requests, screening),
         ]);
 }

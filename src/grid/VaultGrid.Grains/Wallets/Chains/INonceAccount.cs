@@ -20,7 +20,13 @@ internal interface INonceAccount : IChainAccount
     );
 
     /// <summary>Like <see cref="IChainAccount.DraftAsync"/>, for a payment whose nonce was deferred.</summary>
-    Task<Outcome<Func<Draft>>> PrepareNonceAsync(Payment payment, CancellationToken cancellationToken);
+    Task<Outcome<Func<Draft>>> PrepareNonceAsync(Payment payment, PaymentVersion version, CancellationToken cancellationToken);
+
+    /// <summary>True if the next block can't take a transaction for its fee. False if the nodes don't tell the base fee.</summary>
+    Task<bool> IsBelowBaseFeeAsync(PaymentVersion version);
+
+    /// <summary>Refuses a payment without a nonce that the balance can't cover after the payments that have nonces.</summary>
+    Task<Refusal?> CheckFundsAsync(Payment payment, PaymentVersion version, CancellationToken cancellationToken);
 
     ulong NonceOf(PaymentVersion version);
 

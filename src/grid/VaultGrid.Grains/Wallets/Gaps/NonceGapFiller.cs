@@ -85,7 +85,7 @@ internal sealed class NonceGapFiller(
             _ => $"waits for payment {blocker.Id}, which has nonce {nonce} and is not signed",
         };
         var own = blocker is not null && BelongsToThisAccount(blocker) ? blocker : null;
-        var blockage = new Blockage(nonce, own?.Id, own?.Batch?.Request ?? own?.Pending()?.RequestId);
+        var blockage = new Blockage(nonce, own?.Id, own?.AwaitedRequest());
         var kind = blocker is null ? ReasonKind.NonceGap : ReasonKind.EarlierPayment;
         return state.ChangeAsync([.. PaymentsQueuedBehind(nonce).Select(payment => (payment, payment.Blocked(blockage, detail, kind)))]);
     }

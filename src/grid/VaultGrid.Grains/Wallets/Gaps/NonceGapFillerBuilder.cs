@@ -8,6 +8,7 @@ internal sealed class NonceGapFillerBuilder(
     IChainAccount onChain,
     AccountState state,
     AccountPolicyReader accountTerms,
+    ScreeningHolds held,
     PaymentBuilder writer
 )
 {
@@ -22,6 +23,7 @@ internal sealed class NonceGapFillerBuilder(
     {
         if (!(await accountTerms.ReadAsync(cancellationToken)).Is(out var terms, out var refusal))
             return refusal;
+        await held.RefreshAsync(terms, cancellationToken);
         var zeroTransfer = new Transfer(state.Account.Address, chain.Coin, UInt256.Zero, default) { Caller = order.Caller };
         if (!(await onChain.DraftAsync(zeroTransfer, cancellationToken)).Is(out var draftNow, out refusal))
             return refusal;

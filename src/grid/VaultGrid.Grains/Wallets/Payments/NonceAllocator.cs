@@ -66,7 +66,7 @@ internal sealed class NonceAllocator(IChainAccount onChain, AccountState state, 
     public async Task<Outcome<Payment>> AssignAfterApprovalAsync(SigningCandidate candidate, CancellationToken cancellationToken)
     {
         var payment = candidate.Payment;
-        var prepared = await PrepareDeferredNonceAsync(payment, cancellationToken);
+        var prepared = await PrepareDeferredNonceAsync(payment, candidate.Priced, cancellationToken);
         if (!prepared.Is(out var draftWithNonce, out var refusal))
             return refusal;
 
@@ -106,10 +106,14 @@ internal sealed class NonceAllocator(IChainAccount onChain, AccountState state, 
     /// <summary>
     /// Queries the chain for a payment that has no nonce yet. The returned function gives its transaction the first nonce then free.
     /// </summary>
-    public async Task<Outcome<Func<Draft>>> PrepareDeferredNonceAsync(Payment payment, CancellationToken cancellationToken)
+    public async Task<Outcome<Func<Draft>>> PrepareDeferredNonceAsync(
+        Payment payment,
+        PaymentVersion version,
+        CancellationToken cancellationToken
+    )
     {
         await state.Siblings.RefreshAsync();
-        return await ((INonceAccount)onChain).PrepareNonceAsync(payment, cancellationToken);
+        return await ((INonceAccount)onChain).PrepareNonceAsync(payment, version, cancellationToken);
     }
 
     /// <summary>Drops a new batch's payouts if another account of the same address has taken one of their nonces meanwhile.</summary>
@@ -134,12 +138,12 @@ internal sealed class NonceAllocator(IChainAccount onChain, AccountState state, 
 
     private static Refusal NonceConflictRefusal(string why) => new(RefusalCode.GridUnavailable, why) { Reason = ReasonKind.Contention };
 
-    // A transaction whose nonce differs from the approved draft's is signed as a replacement, under the same approvals.
+    // A transaction whose nonce or fee differs from the approved draft's is signed as a replacement, under the same approvals.
     private static Payment WithNonce(Payment payment, Draft draft)
     {
         var version = payment.Versions[0];
         if (!PublicBytes.Equal(draft.Transaction.Span, version.Transaction.Span))
-            version = PaymentTerms.Under(version, version with { Transaction = draft.Transaction });
+            version = PaymentTerms.Under(version, version with { Transaction = draft.Transaction, MaxFee = draft.MaxFee });
         return payment.WithAssignedNonce(draft.Nonce, version);
     }
 

@@ -15,7 +15,7 @@ internal enum PaymentPhase
     /// <summary>Its caller is to bring the signed transaction.</summary>
     AwaitsCaller,
 
-    /// <summary>It gets no nonce until its request has its approvals, verdicts and keepers, and its delay is over.</summary>
+    /// <summary>It gets no nonce until it is approved and passes all checks, so that it can be signed and mined at once.</summary>
     GivesWay,
 
     /// <summary>It has its nonce or coins, and is signed once its request has its approvals and verdicts.</summary>
@@ -24,7 +24,7 @@ internal enum PaymentPhase
     /// <summary>It is an item of its batch's request, and <see cref="BatchSigning"/> has it signed.</summary>
     AwaitsBatch,
 
-    /// <summary>It gave way, and enclaves are to sign it with another nonce than the approved one.</summary>
+    /// <summary>It gave way, and enclaves are to sign it with another nonce or fee than the approved one.</summary>
     Renumbered,
 
     /// <summary>A transfer of nothing, which enclaves are to sign under a later payment's permit.</summary>

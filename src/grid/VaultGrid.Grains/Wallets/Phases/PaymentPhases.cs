@@ -42,6 +42,10 @@ internal static class PaymentPhases
     public static RequestId? RenumberedFrom(this Payment payment) =>
         payment is { Order: not null, Versions: [var first] } ? first.ApprovedIn : null;
 
+    /// <summary>The request that administrators approve for its unsigned transaction: its batch's, or its own.</summary>
+    public static RequestId? AwaitedRequest(this Payment payment) =>
+        payment is { Batch: { } batch, Versions: [_] } ? batch.Request : payment.Pending()?.RequestId;
+
     public static bool HasTransaction(this Payment? payment, string hash) => payment?.Versions.Any(version => version.Hash == hash) is true;
 
     private static PaymentPhase PhaseWithCaller(Payment payment)

@@ -107,7 +107,7 @@ internal sealed class PaymentScreeningVerdicts(
         CancellationToken cancellationToken
     )
     {
-        var prepared = await nonces.PrepareDeferredNonceAsync(payment, cancellationToken);
+        var prepared = await nonces.PrepareDeferredNonceAsync(payment, payment.Versions[0], cancellationToken);
         if (!prepared.Is(out var draftWithNonce, out var refusal))
             return refusal;
         if (!(await gapOffers.EstimateFillerFeeAsync(fillsGaps, terms, cancellationToken)).Is(out var fillerFee, out refusal))

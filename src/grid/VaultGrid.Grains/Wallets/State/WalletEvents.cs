@@ -8,6 +8,7 @@ internal static class WalletEvents
     private const string LostBlock = "lost-block";
     private const string Database = "database";
     private const string StrangerKind = "stranger";
+    private const string Standstill = "standstill";
 
     /// <param name="before">The account as it is stored.</param>
     /// <param name="after">Its next version.</param>
@@ -34,16 +35,20 @@ internal static class WalletEvents
                 new EventBody { Payment = payment.WithoutBytes() }
             ),
         ];
-        if (after.Alarm is not null && after.Alarm != before.Alarm)
-            events.Add(NewEvent.AlarmRaised(after.Name, after.EventVersion, now, AlarmOf(after)));
-        if (after.Alarm is null && before.Alarm is not null)
-            events.Add(NewEvent.AlarmCleared(after.Name, after.EventVersion, now, AlarmOf(before)));
+        events.AddRange(OfAlarm(LostBlock, before.Alarm, after.Alarm));
         events.AddRange(OfRefill(before.Ledger?.Refilled, after, now));
-        if ((before.Search.Alarm, after.Search.Alarm) is (null, { } raised))
-            events.Add(NewEvent.AlarmRaised(after.Name, after.EventVersion, now, new(StrangerKind, raised) { Chain = after.Chain }));
-        if ((before.Search.Alarm, after.Search.Alarm) is ({ } cleared, null))
-            events.Add(NewEvent.AlarmCleared(after.Name, after.EventVersion, now, new(StrangerKind, cleared) { Chain = after.Chain }));
+        events.AddRange(OfAlarm(StrangerKind, before.Search.Alarm, after.Search.Alarm));
+        events.AddRange(OfAlarm(Standstill, before.StandstillAlarm, after.StandstillAlarm));
         return events;
+
+        // An alarm whose text changes is raised again.
+        IEnumerable<NewEvent> OfAlarm(string kind, string? earlier, string? later)
+        {
+            if (later is not null && later != earlier)
+                yield return NewEvent.AlarmRaised(after.Name, after.EventVersion, now, new(kind, later) { Chain = after.Chain });
+            if (later is null && earlier is not null)
+                yield return NewEvent.AlarmCleared(after.Name, after.EventVersion, now, new(kind, earlier) { Chain = after.Chain });
+        }
     }
 
     private static IEnumerable<NewEvent> OfRefill(Refilled? before, WalletAccount account, DateTimeOffset now)
@@ -77,6 +82,4 @@ internal static class WalletEvents
     // A change of what it waits for is no event.
     private static (PaymentState, string?, string?) Progress(Payment payment) =>
         (payment.State, payment.LastSigned()?.Hash, payment.Receipt?.BlockHash);
-
-    private static AlarmNotice AlarmOf(WalletAccount account) => new(LostBlock, account.Alarm!) { Chain = account.Chain };
 }

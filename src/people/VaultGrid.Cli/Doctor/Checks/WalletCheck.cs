@@ -3,7 +3,7 @@ using VaultGrid.Client;
 
 namespace VaultGrid.Cli.Doctor.Checks;
 
-/// <summary>No account waits for its ledger or for a word on a stranger, and every holder has all notes.</summary>
+/// <summary>No account waits for its ledger, a word on a stranger or a stuck payment, and every holder has all notes.</summary>
 internal static class WalletCheck
 {
     private const string Subject = "the wallet";
@@ -13,7 +13,7 @@ internal static class WalletCheck
         var (wallet, cancellation) = (site.Grid.Wallet, site.Run.Cancellation);
         var ledgers = Finding.Of(Subject, await wallet.GetLedgersAsync(cancellation), Judge);
         var listed = await Listing.AllAsync(page => wallet.ListAccountsAsync(page, cancellation), new PageQuery());
-        return listed.Is(out var accounts, out _) ? ledgers.Concat(accounts.SelectMany(HeldOrdersOf)) : ledgers;
+        return listed.Is(out var accounts, out _) ? ledgers.Concat(accounts.SelectMany(AlarmsOf)) : ledgers;
     }
 
     public static IEnumerable<Finding> Judge(WalletLedgers ledgers) =>
@@ -22,10 +22,14 @@ internal static class WalletCheck
             .Concat(ledgers.Accounts.Select(FaultOf).OfType<Finding>())
             .DefaultIfEmpty(Finding.Ok(Subject, "no account waits, and no holder lags"));
 
-    private static IEnumerable<Finding> HeldOrdersOf(WalletAccountStatus account) =>
-        account.StrangerAlarm is { } why
-            ? [Finding.Failed($"account {account.Name}", why, $"see 'vaultgrid wallet strangers {account.Name}' (docs/build/payments.md)")]
-            : [];
+    private static IEnumerable<Finding> AlarmsOf(WalletAccountStatus account)
+    {
+        var subject = $"account {account.Name}";
+        if (account.StrangerAlarm is { } stranger)
+            yield return Finding.Failed(subject, stranger, $"see 'vaultgrid wallet strangers {account.Name}' (docs/build/payments.md)");
+        if (account.StandstillAlarm is { } standstill)
+            yield return Finding.Failed(subject, standstill, "do that, and the later payments follow (docs/build/payments.md)");
+    }
 
     private static Finding? FaultOf(LedgerStatus ledger)
     {

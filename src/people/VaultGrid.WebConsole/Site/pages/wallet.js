@@ -50,7 +50,7 @@ function accountCard(account, chainName, rights) {
     {},
     link(`wallet/${account.name}`, said(account.name)),
     ' ',
-    (account.alarm || account.strangerAlarm) && badge('alarm', 'bad'),
+    (account.alarm || account.strangerAlarm || account.standstillAlarm) && badge('alarm', 'bad'),
   );
   const top = spread(h('div', {}, name, aside(about(account, chainName))), payButton(account, rights));
   return h('section', { class: 'card' }, top, balanceTiles(account.balances), ownAddress(account));
@@ -118,6 +118,7 @@ async function one(visit) {
     spread(heading(said(name), about(account, chainName)), payButton(account, visit.rights, 'primary')),
     account.alarm && alarm(account),
     account.strangerAlarm && heldOrders(account),
+    account.standstillAlarm && notice('bad', sentence(account.standstillAlarm)),
     card(
       'Balances',
       later(visit.live(() => ledgerOf(account), ledgerState, BALANCES_EVERY_MS)),

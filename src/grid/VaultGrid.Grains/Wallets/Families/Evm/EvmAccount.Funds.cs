@@ -17,6 +17,18 @@ internal sealed partial class EvmAccount
     public Task<Outcome<UInt256>> FillerFeeAsync(CancellationToken cancellationToken) =>
         _fillerFee.RunAsync(ReadFillerFeeAsync, _orderFreshness, reuseIf: fee => fee.Refusal is null).WaitAsync(cancellationToken);
 
+    public async Task<Refusal?> CheckFundsAsync(Payment payment, PaymentVersion version, CancellationToken cancellationToken)
+    {
+        var (symbol, decimals, contract) = payment.Asset;
+        var asset = contract is null ? Coin : new Asset(symbol, decimals, EthereumAddress.Parse(contract).Value);
+        if (!(await FundsAsync(asset, cancellationToken)).Is(out var funds, out var refusal))
+            return refusal;
+        List<Payment> earlier = [.. state.PaymentsFromNonce(funds.Mined, payment.Caller)];
+        if (contract is null)
+            return Lack(Coin, payment.Amount.Plus(version.MaxFee), funds.Coins, earlier);
+        return Lack(Coin, version.MaxFee, funds.Coins, earlier) ?? Lack(asset, payment.Amount, funds.Held, earlier);
+    }
+
     private async Task<Outcome<UInt256>> ReadFillerFeeAsync()
     {
         var simulated = await SimulateAsync(EvmCall.Transfer(_address, _address, Coin, 0), CancellationToken.None);

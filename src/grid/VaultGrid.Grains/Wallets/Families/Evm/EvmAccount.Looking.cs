@@ -90,8 +90,8 @@ internal sealed partial class EvmAccount
     {
         if (next is null || !payment.CanBeSent())
             return new Sighting.Nowhere();
-        var offer = GasFees.Of(EthereumTransaction.DecodeUnsigned(next.LastSigned()!.Transaction.Span).Value).MaxFee;
-        var isUnderpriced = (await link.BaseFeeAsync()).Is(out var baseFee, out _) && offer.Wei < baseFee.Wei;
+        var offer = FeesOf(next.LastSigned()!).MaxFee;
+        var isUnderpriced = await IsBelowBaseFeeAsync(next.LastSigned()!);
         if (next.Nonce == payment.Nonce)
         {
             var tooLow = $"it offers {offer} for gas, less than the base fee: wait for that to fall, or speed it up";

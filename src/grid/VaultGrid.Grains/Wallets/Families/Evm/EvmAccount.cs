@@ -159,11 +159,11 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountSt
             : new Draft(next.EncodeUnsigned(), fee);
     }
 
-    public async Task<Outcome<Func<Draft>>> PrepareNonceAsync(Payment payment, CancellationToken cancellationToken)
+    public async Task<Outcome<Func<Draft>>> PrepareNonceAsync(Payment payment, PaymentVersion version, CancellationToken cancellationToken)
     {
         if (!(await MinedAsync(cancellationToken)).Is(out var mined, out var refusal))
             return refusal;
-        var (version, transaction) = (payment.Versions[0], EthereumTransaction.DecodeUnsigned(payment.Versions[0].Transaction.Span).Value);
+        var transaction = EthereumTransaction.DecodeUnsigned(version.Transaction.Span).Value;
         return new Func<Draft>(() =>
         {
             var nonce = FirstFreeNonce(Unmined(mined, payment.Caller), mined);
@@ -182,11 +182,14 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountSt
     public async Task<bool> MayBePooledAsync(ulong nonce, CancellationToken cancellationToken) =>
         !(await chain.NonceAsync(_address, BlockTag.Pending, cancellationToken)).Is(out var next, out _) || next > nonce;
 
+    public async Task<bool> IsBelowBaseFeeAsync(PaymentVersion version) =>
+        (await link.BaseFeeAsync()).Is(out var baseFee, out _) && FeesOf(version).MaxFee.Wei < baseFee.Wei;
+
     public async Task<bool> IsUnderpricedAsync(PaymentVersion version, CancellationToken cancellationToken)
     {
         if (!(await chain.FeesAsync(cancellationToken: cancellationToken)).Is(out var asked, out _))
             return false;
-        var offered = GasFees.Of(EthereumTransaction.DecodeUnsigned(version.Transaction.Span).Value);
+        var offered = FeesOf(version);
         if (asked.Tip is not { } tip)
             return offered.MaxFee.Wei < asked.MaxFee.Wei;
         return offered.Tip?.Wei < tip.Wei
@@ -252,6 +255,8 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountSt
         IsCounted = true;
         return _mined = Math.Max(count, state.Account.FinalNonces);
     }
+
+    private static GasFees FeesOf(PaymentVersion version) => GasFees.Of(EthereumTransaction.DecodeUnsigned(version.Transaction.Span).Value);
 
     private Task<Outcome<PreparedTransaction>> PrepareAsync(
         Transfer transfer,

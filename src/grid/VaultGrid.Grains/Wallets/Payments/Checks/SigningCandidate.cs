@@ -8,7 +8,10 @@ internal sealed class SigningCandidate(Payment payment, PaymentVersion version, 
     /// <summary>The payment being checked. A check that stores a change puts the changed payment here.</summary>
     public Payment Payment { get; set; } = payment;
 
-    public PaymentVersion Version => version;
+    public PaymentVersion Version { get; } = version;
+
+    /// <summary>The transaction to sign: <see cref="Version"/>, unless <see cref="FeeCheck"/> has raised its fee.</summary>
+    public PaymentVersion Priced { get; set; } = version;
 
     public ImmutableArray<GivenApproval> Approvals => approvals;
 

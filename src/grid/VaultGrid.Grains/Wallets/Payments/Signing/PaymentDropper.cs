@@ -84,11 +84,8 @@ internal sealed class PaymentDropper(
             return await RecordIfPossiblyPaidAsync(payment, version, refusal);
         if (current.State == PaymentState.Unknown)
             return current;
-        return await DropPendingAsync(
-            payment,
-            $"nobody had signed it when it expired at {UtcTime.Format(version.Expires)}",
-            cancellationToken
-        );
+        var why = $"nobody had signed it when it expired at {UtcTime.Format(version.Expires)}{ObstacleAtExpiry(current)}";
+        return await DropPendingAsync(payment, why, cancellationToken);
     }
 
     /// <summary>Drops a transaction whose signing request a newer policy has invalidated.</summary>
@@ -137,6 +134,17 @@ internal sealed class PaymentDropper(
         if (withdrawn.Value is { State: RequestState.Done } done)
             await results.RecordClosedRequestAsync(payment, version, done);
     }
+
+    // No figures: an ended payment has no reason by which a total could be hidden from callers who may not see it.
+    private static string ObstacleAtExpiry(Payment payment) =>
+        payment.Reason switch
+        {
+            { Kind: ReasonKind.Frozen } => ", because its key was frozen",
+            { Kind: ReasonKind.FeeAboveCeiling } => ", because fees were too high",
+            { Kind: ReasonKind.InsufficientFunds } => ", because the account lacked funds",
+            { Total: not null } => ", because the rules didn't permit it in time",
+            _ => "",
+        };
 
     // A rejected signing request hides whether an earlier attempt produced a signature, so cancelling must not make its payment's id
     // reusable.

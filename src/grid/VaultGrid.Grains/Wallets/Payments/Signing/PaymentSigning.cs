@@ -20,6 +20,9 @@ internal sealed class PaymentSigning(
 {
     private readonly SigningSchedule _schedule = new();
 
+    // Payments without a nonce are checked and signed in turn. Otherwise two could take nonces where a total has room for one.
+    private readonly GrainLock _deferredNonces = new();
+
     /// <summary>Chooses the payments whose signing requests this poll reads, oldest first.</summary>
     public List<Payment> TakeDuePayments() => _schedule.TakeDuePayments(state.UnderWay, time.GetUtcNow());
 
@@ -97,6 +100,14 @@ internal sealed class PaymentSigning(
             return Postpone(payment, id);
 
         var candidate = new SigningCandidate(payment, version, record.Approvals);
+        if (candidate.NeedsNonce)
+            return await _deferredNonces.TakeAsync(() => CheckAndSignAsync(candidate, cancellationToken));
+        return await CheckAndSignAsync(candidate, cancellationToken);
+    }
+
+    private async Task<Payment> CheckAndSignAsync(SigningCandidate candidate, CancellationToken cancellationToken)
+    {
+        var (payment, version) = (candidate.Payment, candidate.Version);
         if (await checks.BeforeSigningAsync(candidate, cancellationToken) is { } notReady)
             return await PostponeWithReasonAsync(payment, version, notReady);
 
@@ -106,12 +117,12 @@ internal sealed class PaymentSigning(
             if (!assignment.Is(out var assigned, out var refusal))
                 return await PostponeWithReasonAsync(payment, version, refusal);
 
-            // The assigned nonce differs from the approved draft's, so signing starts over with the changed transaction's own request.
+            // The nonce or fee differs from the approved draft's, so signing starts over with the changed transaction's own request.
             if (!assigned.Awaits(version))
                 return await AdvanceAsync(assigned, skipsBackoff: true, cancellationToken);
         }
 
-        var answer = await requests.ExecuteAsync(id, cancellationToken);
+        var answer = await requests.ExecuteAsync(version.RequestId!.Value, cancellationToken);
         if (answer.Value is { } done)
             return await results.RecordClosedRequestAsync(payment, version, done);
         return await results.RecordFailedAttemptAsync(payment, version, answer.Refusal!);
@@ -173,7 +184,8 @@ internal sealed class PaymentSigning(
     private async Task<Payment> PostponeWithReasonAsync(Payment payment, PaymentVersion version, Refusal why)
     {
         var waiting = await results.RecordWaitReasonAsync(payment, version, why);
-        return Postpone(waiting, version.RequestId!.Value);
+        _schedule.PostponeRequest(version.RequestId!.Value, why, time.GetUtcNow());
+        return waiting;
     }
 
     private Payment Postpone(Payment payment, RequestId request)

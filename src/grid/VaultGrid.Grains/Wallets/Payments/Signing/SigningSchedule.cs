@@ -12,11 +12,11 @@ internal sealed class SigningSchedule
     // Each attempt that an enclave refuses, such as for a delay or a spending limit, adds a line to its audit log.
     private static readonly TimeSpan EnclaveBackoff = TimeSpan.FromMinutes(1);
 
-    // The silo itself refuses a frozen key or held funds, so those retries are cheap.
+    // The silo itself refuses a frozen key, held funds, and fees or funds that don't suffice, so those retries are cheap.
     private static readonly TimeSpan SiloBackoff = TimeSpan.FromSeconds(5);
 
-    // Each waiting signing request's position in the round-robin of polls; the lowest is read next.
-    private Dictionary<RequestId, long> _parked = [];
+    // Each waiting signing request's position in the round-robin of polls; the lowest is read next, once its backoff has ended.
+    private Dictionary<RequestId, (long Position, DateTimeOffset NotBefore)> _parked = [];
     private long _lastPosition;
 
     public static bool IsBackingOff(RequestReport? report, DateTimeOffset now) =>
@@ -25,7 +25,19 @@ internal sealed class SigningSchedule
     /// <summary>True if a refused transaction may still be signed later under the same approvals.</summary>
     public static bool IsTemporaryRefusal(Refusal refusal) => refusal.Code.IsRetriable() || refusal.Hold == SigningHold.Deferred;
 
-    public void PostponeRequest(RequestId request) => _parked[request] = ++_lastPosition;
+    public void PostponeRequest(RequestId request) => _parked[request] = (++_lastPosition, default);
+
+    /// <summary>Parks a request that a check has refused. A check that asks other servers isn't repeated at each poll.</summary>
+    public void PostponeRequest(RequestId request, Refusal why, DateTimeOffset now)
+    {
+        var backoff = why.Code switch
+        {
+            RefusalCode.ChainFee or RefusalCode.ChainFunds => SiloBackoff,
+            _ when why.Reason?.Total is not null => EnclaveBackoff,
+            _ => TimeSpan.Zero,
+        };
+        _parked[request] = (++_lastPosition, now + backoff);
+    }
 
     public void ResumeRequest(RequestId request) => _parked.Remove(request);
 
@@ -33,7 +45,11 @@ internal sealed class SigningSchedule
     {
         var isParked = underWay.Where(payment => payment.Pending() is not null).ToLookup(IsParked);
         _parked = isParked[true].Select(IdOf).Distinct().ToDictionary(id => id, id => _parked[id]);
-        var inTurn = isParked[true].OrderBy(payment => _parked[IdOf(payment)]).Take(ParkedReadsPerPoll).ToList();
+        var inTurn = isParked[true]
+            .Where(payment => _parked[IdOf(payment)].NotBefore <= now)
+            .OrderBy(payment => _parked[IdOf(payment)].Position)
+            .Take(ParkedReadsPerPoll)
+            .ToList();
         inTurn.ForEach(payment => PostponeRequest(IdOf(payment)));
         return [.. isParked[false].Concat(inTurn).OrderBy(payment => payment.Number)];
 

@@ -53,10 +53,13 @@ internal sealed record PaymentTerms(WalletAccount Account, WalletKey? Key, Addre
             ? named.SeenBy(Account.Address)
             : reading;
 
+    /// <summary>The permits that fit a transaction, whoever asks; null without rules.</summary>
+    public Judgement? Judge(SigningReading reading) => Rules?.Judge(reading, Account.Address, Key!.Policy.Quorum, reading.ClaimedPayee());
+
     /// <summary>Refuses a transaction that no approvals could get signed, so that it doesn't block a nonce until it expires.</summary>
     public Refusal? CheckPolicy(SigningReading reading, DateTimeOffset now)
     {
-        var judgement = Rules?.Judge(reading, Account.Address, Key!.Policy.Quorum, reading.ClaimedPayee());
+        var judgement = Judge(reading);
         if (judgement is Judgement.Permitted permitted && permitted.Settlement.HasEnded(now))
             return new Refusal(RefusalCode.PolicyRules, $"the permit of '{Account.KeyId}' for this transaction has ended")
             {
@@ -76,21 +79,11 @@ internal sealed record PaymentTerms(WalletAccount Account, WalletKey? Key, Addre
         string? caller,
         ImmutableArray<PolicyAdmin> approvers,
         DateTimeOffset now
-    )
-    {
-        var claim = new RuleClaim
-        {
-            Caller = caller,
-            Approvers = approvers,
-            Now = now,
-            Since = _ => DateTimeOffset.UnixEpoch,
-        };
-        return
-            Rules?.Judge(reading, Account.Address, Key!.Policy.Quorum, reading.ClaimedPayee()) is Judgement.Permitted permitted
-            && permitted.Settlement.Decide(claim, use => use.Amount <= use.Limit.Most) is RuleVerdict.Unscreened unscreened
-            ? unscreened.Screeners
-            : [];
-    }
+    ) => DecideAfterDelays(reading, caller, approvers, now) is RuleVerdict.Unscreened unscreened ? unscreened.Screeners : [];
+
+    /// <summary>True if these approvals satisfy a transaction's permits, which may still wait for delays, verdicts or totals.</summary>
+    public bool PermitsApprovers(SigningReading reading, ImmutableArray<PolicyAdmin> approvers, DateTimeOffset now) =>
+        Rules is null || DecideAfterDelays(reading, caller: null, approvers, now) is RuleVerdict.Admitted or RuleVerdict.Unscreened;
 
     /// <summary>How many permits fit a transaction's effects; 0 without rules.</summary>
     public int CountPermits(SigningReading reading) =>
@@ -195,5 +188,25 @@ internal sealed record PaymentTerms(WalletAccount Account, WalletKey? Key, Addre
             ApprovedIn = request.Id,
             Expires = request.Expires,
         };
+    }
+
+    // Decides as if all delays were over, and nothing of any total were spent. Null where no permit fits.
+    private RuleVerdict? DecideAfterDelays(
+        SigningReading reading,
+        string? caller,
+        ImmutableArray<PolicyAdmin> approvers,
+        DateTimeOffset now
+    )
+    {
+        var claim = new RuleClaim
+        {
+            Caller = caller,
+            Approvers = approvers,
+            Now = now,
+            Since = _ => DateTimeOffset.UnixEpoch,
+        };
+        return Judge(reading) is Judgement.Permitted permitted
+            ? permitted.Settlement.Decide(claim, use => use.Amount <= use.Limit.Most)
+            : null;
     }
 }

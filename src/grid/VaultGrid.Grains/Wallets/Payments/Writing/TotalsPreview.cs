@@ -6,7 +6,7 @@ using VaultGrid.Model.Rules;
 
 namespace VaultGrid.Grains.Wallets;
 
-/// <summary>Tries the transactions of a preview against what is left of the key's totals.</summary>
+/// <summary>Tries transactions against what is left of the key's totals, without having any signed or counted.</summary>
 internal sealed class TotalsPreview(IGrainFactory grains, KeyTotals totals, TimeProvider time)
 {
     /// <summary>The enclaves' refusal, where a total is short and nothing else is lacking.</summary>
@@ -23,25 +23,48 @@ internal sealed class TotalsPreview(IGrainFactory grains, KeyTotals totals, Time
         CancellationToken cancellationToken
     )
     {
-        if (terms is not { Key: { } key, Rules: { HasTotals: true } rules })
+        if (terms is not { Key: { } key, Rules.HasTotals: true })
             return null;
-        var settlements = readings
-            .Select(reading => rules.Judge(reading, terms.Account.Address, key.Policy.Quorum, reading.ClaimedPayee()))
-            .OfType<Judgement.Permitted>()
-            .Select(permitted => permitted.Settlement)
-            .ToList();
-        var claim = ClaimOf(caller: null, key.Policy);
-        if (callerSigns || !IsAdmitted(hasRoom: true))
-            claim = ClaimOf(PaymentTerms.ClientNameOf(caller), key.Policy);
-        if (!IsAdmitted(hasRoom: true) || IsAdmitted(hasRoom: false))
+        var settlements = SettlementsOf(terms, readings);
+        var claim = ClaimOf(caller: null, key.Policy.Admins, key.Policy);
+        if (callerSigns || !IsAdmitted(settlements, claim, hasRoom: true))
+            claim = ClaimOf(PaymentTerms.ClientNameOf(caller), approvers: [], key.Policy);
+        return await CheckAsync(key, settlements, claim, cancellationToken);
+    }
+
+    /// <summary>The enclaves' refusal of a transaction with these approvers, where a total is short and nothing else is lacking.</summary>
+    public async Task<Refusal?> CheckApprovedAsync(
+        PaymentTerms terms,
+        SigningReading reading,
+        ImmutableArray<PolicyAdmin> approvers,
+        CancellationToken cancellationToken
+    )
+    {
+        if (terms is not { Key: { } key, Rules.HasTotals: true })
+            return null;
+        return await CheckAsync(key, SettlementsOf(terms, [reading]), ClaimOf(caller: null, approvers, key.Policy), cancellationToken);
+    }
+
+    private async Task<Refusal?> CheckAsync(
+        WalletKey key,
+        List<RuleSettlement> settlements,
+        RuleClaim claim,
+        CancellationToken cancellationToken
+    )
+    {
+        if (!IsAdmitted(settlements, claim, hasRoom: true) || IsAdmitted(settlements, claim, hasRoom: false))
             return null;
 
-        var views = await totals.ReadAsync(key.Key, rules, await NodesAsync(key, cancellationToken), cancellationToken);
+        var views = await totals.ReadAsync(key.Key, key.Policy.Rules!, await NodesAsync(key, cancellationToken), cancellationToken);
         var refusal = new Refusal(RefusalCode.PolicyRules, $"the rules of '{key.Policy.KeyId}' do not permit this now");
         return FirstShort(settlements, claim, views) is { } need ? TotalText.Explain(refusal, [need]) : null;
-
-        bool IsAdmitted(bool hasRoom) => settlements.TrueForAll(one => one.Decide(claim, _ => hasRoom) is RuleVerdict.Admitted);
     }
+
+    private static List<RuleSettlement> SettlementsOf(PaymentTerms terms, IEnumerable<SigningReading> readings) =>
+        [.. readings.Select(terms.Judge).OfType<Judgement.Permitted>().Select(permitted => permitted.Settlement)];
+
+    private static bool IsAdmitted(List<RuleSettlement> settlements, RuleClaim claim, bool hasRoom) =>
+        settlements.TrueForAll(one => one.Decide(claim, _ => hasRoom) is RuleVerdict.Admitted);
 
     private static (TotalView View, UInt256 Amount)? FirstShort(List<RuleSettlement> settlements, RuleClaim claim, List<TotalView> views)
     {
@@ -70,11 +93,11 @@ internal sealed class TotalsPreview(IGrainFactory grains, KeyTotals totals, Time
         }
     }
 
-    private RuleClaim ClaimOf(string? caller, KeyPolicy policy) =>
+    private RuleClaim ClaimOf(string? caller, ImmutableArray<PolicyAdmin> approvers, KeyPolicy policy) =>
         new()
         {
             Caller = caller,
-            Approvers = caller is null ? policy.Admins : [],
+            Approvers = approvers,
             ClearedBy = policy.Rules!.Screeners,
             Now = time.GetUtcNow(),
             Since = _ => DateTimeOffset.UnixEpoch,
