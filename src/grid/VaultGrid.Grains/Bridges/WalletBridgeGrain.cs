@@ -222,7 +222,7 @@ internal sealed partial class WalletBridgeGrain(BridgeAdmission admission, IWall
             ? payment with
             {
                 Hindrance = $"waits for the blockchain nodes ({missing.Detail})",
-                HindranceReason = ReasonKind.ChainUnavailable,
+                HindranceReason = ReasonKind.Other,
             }
             : payment;
 

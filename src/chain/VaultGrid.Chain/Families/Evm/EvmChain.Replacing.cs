@@ -21,13 +21,14 @@ public sealed partial class EvmChain
             return refusal;
 
         var least = new GasPrice(Max(draft.Fees.MaxFee.Raised().Wei, market.BaseFee));
-        var need = least.Wei == market.BaseFee ? $"the next block's base fee is {least}" : $"a replacement must offer {least} for gas";
+        var mayFall = least.Wei == market.BaseFee;
+        var need = mayFall ? $"the next block's base fee is {least}" : $"a replacement must offer {least} for gas";
         if (least.Wei > MaxGasPrice.Wei)
-            return new Refusal(RefusalCode.ChainFee, $"{need}, and the chain's MaxFeeRate is {MaxGasPrice}: wait, cancel, or raise that");
+            return TooDear($"{need}, and the chain's MaxFeeRate is {MaxGasPrice}", "cancel or raise that", mayFall);
 
         var most = Min(PriceWithin(feeCeiling, draft.Gas).Lowered().Wei, MaxGasPrice.Wei);
         return least.Wei > most
-            ? AboveCeiling($"{need}, and a cancellation after it an eighth more", feeCeiling, least.Raised().Times(draft.Gas))
+            ? AboveCeiling($"{need}, and a cancellation after it an eighth more", feeCeiling, least.Raised().Times(draft.Gas), mayFall)
             : (draft with { Fees = market.Outbid(draft.Fees, new(most)) }).Build().Checked();
     }
 
@@ -60,14 +61,11 @@ public sealed partial class EvmChain
         var least = offered.MaxFee.Raised();
         var allowed = PriceWithin(feeCeiling, gas);
         if (least.Wei > allowed.Wei)
-            return AboveCeiling($"a cancellation must offer {least} for gas", feeCeiling, least.Times(gas));
+            return AboveCeiling($"a cancellation must offer {least} for gas", feeCeiling, least.Times(gas), mayFall: false);
 
         // A payment that offers MaxFeeRate can still be cancelled, by the one step beyond it.
         if (offered.MaxFee.Wei > MaxGasPrice.Wei)
-            return new Refusal(
-                RefusalCode.ChainFee,
-                $"a cancellation must offer {least} for gas: raise the chain's MaxFeeRate of {MaxGasPrice}"
-            );
+            return TooDear($"a cancellation must offer {least} for gas", $"raise the chain's MaxFeeRate of {MaxGasPrice}", mayFall: false);
         var fees = market.Outbid(offered, new(Min(allowed.Wei, Max(MaxGasPrice.Wei, least.Wei))));
         return new TransactionDraft(ChainId, last.Nonce, nothing, gas, fees).Build().Checked();
     }
@@ -76,11 +74,17 @@ public sealed partial class EvmChain
     private static GasPrice PriceWithin(UInt256? feeCeiling, Gas gas) =>
         new((feeCeiling ?? UInt256.MaxValue).Divide(Math.Max(gas.Units, 1), out _));
 
-    private Refusal AboveCeiling(string need, UInt256? feeCeiling, UInt256 needed) =>
-        new(
-            RefusalCode.ChainFee,
-            $"{need}, which the fee ceiling of {Settings.CoinAsset.Show(feeCeiling.GetValueOrDefault())} doesn't cover: "
-                + $"wait, or give a fee ceiling of at least {Settings.CoinAsset.Show(needed)}"
+    // Waiting helps only against the base fee. The step above an earlier offer stays, whatever the market does.
+    private static Refusal TooDear(string why, string action, bool mayFall) =>
+        mayFall
+            ? new(RefusalCode.ChainFee, $"{why}: wait, or {action}")
+            : new(RefusalCode.ChainFee, $"{why}: {action}") { Reason = ReasonKind.Other };
+
+    private Refusal AboveCeiling(string need, UInt256? feeCeiling, UInt256 needed, bool mayFall) =>
+        TooDear(
+            $"{need}, which the fee ceiling of {Settings.CoinAsset.Show(feeCeiling.GetValueOrDefault())} doesn't cover",
+            $"give a fee ceiling of at least {Settings.CoinAsset.Show(needed)}",
+            mayFall
         );
 
     private Outcome<TransactionDraft> DraftOf(EthereumTransaction last)

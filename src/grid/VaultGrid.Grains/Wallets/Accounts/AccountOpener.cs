@@ -45,11 +45,13 @@ internal sealed class AccountOpener(IGrainFactory grains, IWalletStore store, Wa
             return refusal;
         account = account with { ChainRule = new() { OpenedAt = await chain.UsedNoncesAsync(account.Address) } };
 
-        if (
-            await store.FindAccountAsync(account.Name, cancellationToken) is null
-            && (await grains.Ledgers().RecallAsync(account, cancellationToken)).Refusal is { } forgotten
-        )
-            return forgotten.ToRefusal();
+        if (await store.FindAccountAsync(account.Name, cancellationToken) is null)
+        {
+            var recalled = await grains.Ledgers().RecallAsync(account, cancellationToken);
+            if (recalled.Refusal is { } forgotten)
+                return forgotten.ToRefusal();
+        }
+
         await store.AddAsync(account with { Ledger = new() }, account.Place());
         if (await store.FindAccountAsync(account.Name, cancellationToken) is not { } stored)
             return PlaceIsTaken(account);

@@ -50,7 +50,13 @@ internal sealed partial class PaymentSending
         SendAnswer? silence = null;
         foreach (var payment in Resendable().Where(payment => IsDue(payment) || onChain.ParentHashes(payment).Any(accepted.Contains)))
         {
-            var answer = silence ?? await BroadcastAsync(payment);
+            if (silence is not null)
+            {
+                offered.Add((payment, silence));
+                continue;
+            }
+
+            var answer = await BroadcastAsync(payment);
             if (answer.Verdict == SendVerdict.Unknown)
                 silence = answer;
             if (answer.IsAccepted)

@@ -142,7 +142,12 @@ internal sealed partial class PaymentSending(
         if (_lowestLatency > SlowNodeLatency)
             answers.AddRange(await Task.WhenAll(some.Select(BroadcastAsync)));
         foreach (var payment in some.Skip(answers.Count))
-            answers.Add(answers is [.., { Verdict: SendVerdict.Unknown } silence] ? silence : await BroadcastAsync(payment));
+        {
+            if (answers is [.., { Verdict: SendVerdict.Unknown } silence])
+                answers.Add(silence);
+            else
+                answers.Add(await BroadcastAsync(payment));
+        }
 
         // A rollup's sequencer has no mempool and refuses a nonce that arrives early, so such a transaction is sent again.
         for (var at = 1; at < some.Count; at++)

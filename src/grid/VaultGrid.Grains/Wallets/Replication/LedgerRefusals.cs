@@ -31,11 +31,12 @@ internal static class LedgerRefusals
         return NoMajority(account, configurations, round.Answered);
     }
 
-    public static Refusal NoMajority(string account, ImmutableArray<Roster> configurations, IEnumerable<HolderFile> answered)
+    public static Refusal NoMajority(string account, ImmutableArray<Roster> configurations, IReadOnlyList<HolderFile> answered)
     {
         var voters = answered.Where(file => file.Label != 0).Select(file => new RosterSeat(file.Node, file.Label));
         var counted = configurations.SelectMany(configuration => configuration.Seats).Intersect(voters).Select(voter => voter.Node);
-        return NoMajority(account, [.. Quorum.NodesOf(configurations)], counted);
+        var refusal = NoMajority(account, [.. Quorum.NodesOf(configurations)], counted);
+        return Quorum.CanRegainQuorum(configurations, answered) ? refusal : refusal with { Reason = ReasonKind.Other };
     }
 
     public static Refusal NoMajority(string account, ImmutableArray<NodeId> holders, IEnumerable<NodeId> counted) =>

@@ -24,6 +24,14 @@ internal static class Quorum
         Func<HolderFile, bool> agrees
     ) => !configurations.IsEmpty && configurations.All(configuration => HasQuorum(configuration, answered, agrees));
 
+    /// <summary>False if so many voters answer without their logs that the return of all silent ones would make no quorum.</summary>
+    public static bool CanRegainQuorum(ImmutableArray<Roster> configurations, IReadOnlyList<HolderFile> answered) =>
+        configurations.All(configuration =>
+        {
+            var lost = CountLost(configuration, answered);
+            return IsQuorum(configuration.Seats.Length - lost, lost, configuration);
+        });
+
     /// <summary>
     /// A voter is identified by a random id in its log file, so a node with a new disk doesn't inherit its vote. Id 0 can't vote.
     /// </summary>
@@ -37,9 +45,16 @@ internal static class Quorum
 
     private static bool HasQuorum(Roster configuration, IReadOnlyList<HolderFile> answered, Func<HolderFile, bool> agrees)
     {
+        var votes = configuration.Seats.Count(voter => answered.Any(file => IsLogOfVoter(voter, file) && agrees(file)));
+        return IsQuorum(votes, CountLost(configuration, answered), configuration);
+    }
+
+    private static int CountLost(Roster configuration, IReadOnlyList<HolderFile> answered) =>
+        configuration.Seats.Count(voter => answered.Any(file => file.Node == voter.Node && !IsLogOfVoter(voter, file)));
+
+    private static bool IsQuorum(int votes, int lost, Roster configuration)
+    {
         var voters = configuration.Seats;
-        var votes = voters.Count(voter => answered.Any(file => IsLogOfVoter(voter, file) && agrees(file)));
-        var lost = voters.Count(voter => answered.Any(file => file.Node == voter.Node && !IsLogOfVoter(voter, file)));
 
         // Half of the voters intersect every majority. They are a quorum if the other half lost its logs, and so can't form a second one.
         var isSurvivingHalf = votes == lost && votes + lost == voters.Length;

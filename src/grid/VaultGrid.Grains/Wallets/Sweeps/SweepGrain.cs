@@ -25,7 +25,10 @@ internal sealed class SweepGrain(IWalletStore wallet, ISweepStore store, IDeposi
         if (await deposits.FindWatchAsync(account.Chain, cancellationToken) is { Alarm: { } alarm })
         {
             if (advanced.Count == 0)
-                return new Refusal(RefusalCode.ChainUnavailable, $"no sweep begins until 'vaultgrid wallet watch --resume': {alarm}");
+                return new Refusal(RefusalCode.ChainUnavailable, $"no sweep begins until 'vaultgrid wallet watch --resume': {alarm}")
+                {
+                    Reason = ReasonKind.Other,
+                };
             return new WalletPage<SweepReport>([.. advanced]);
         }
 

@@ -117,7 +117,10 @@ internal sealed class ReplaceablePsbt
     private static string Btc(ulong satoshi) => $"{BitcoinAmount.ToBitcoin(satoshi)} BTC";
 
     private static Refusal CeilingTooLow(string needs, ulong needed, ulong ceiling) =>
-        new(RefusalCode.ChainFee, $"{needs}; the fee ceiling is {Btc(ceiling)}: give a fee ceiling of at least {Btc(needed)}");
+        new(RefusalCode.ChainFee, $"{needs}; the fee ceiling is {Btc(ceiling)}: give a fee ceiling of at least {Btc(needed)}")
+        {
+            Reason = ReasonKind.Other,
+        };
 
     // One node's increment must not keep a payment from being replaced at the others.
     private FeeQuote Affordable(FeeQuote fees, ulong ceiling) =>

@@ -90,7 +90,10 @@ internal sealed class DepositScreening(IDepositStore store, IWalletStore account
             return new Refusal(
                 RefusalCode.GridUnavailable,
                 "the watcher doubts whether the chain still has the deposit's block: see 'vaultgrid wallet watch'"
-            );
+            )
+            {
+                Reason = change.State.Alarm is null ? ReasonKind.Outage : ReasonKind.Other,
+            };
         var unread = await keys.ReadAsync(deposit.Account, cancellationToken);
         if (keys.KeyOf(deposit.Account) is not { } key)
             return unread ?? new Refusal(RefusalCode.KeyUnknown, $"the key of '{deposit.Account}' is gone");

@@ -58,8 +58,12 @@ internal sealed class UtxoExternalFinder(
             return refusal;
         if (refusal is null)
             _readChanges = changes;
-        else if (state.Account is { ChainRule: not null, Payments: 0 } && await past.FlagIfKeyPredatesNodesAsync() is { } unaged)
-            return unaged;
+        if (refusal is not null && state.Account is { ChainRule: not null, Payments: 0 })
+        {
+            if (await past.FlagIfKeyPredatesNodesAsync() is { } keyAgeUnknown)
+                return keyAgeUnknown;
+        }
+
         _unlisted = refusal;
         _tried = (changes, time.GetTimestamp(), generation);
         return null;
@@ -71,8 +75,12 @@ internal sealed class UtxoExternalFinder(
         if (!(await chain.SpendsAsync(account.Account, state.Account.Search.Block)).Is(out var spends, out var refusal))
             return refusal;
         var unknown = await UnknownAsync(spends);
-        if (unknown.Count > 0 && await past.CatchUpWithLedgerAsync() is { } unrecalled)
-            return unrecalled;
+        if (unknown.Count > 0)
+        {
+            if (await past.CatchUpWithLedgerAsync() is { } ledgerFailure)
+                return ledgerFailure;
+        }
+
         unknown = await UnknownAsync(unknown);
         await past.MigrateLegacyAccountAsync(hasExternal: unknown.Count > 0);
         if (state.Account.ChainRule!.UsedElsewhere)

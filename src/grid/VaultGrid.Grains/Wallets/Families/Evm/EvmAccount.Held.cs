@@ -27,7 +27,10 @@ internal sealed partial class EvmAccount
                 return new Refusal(
                     RefusalCode.GridUnavailable,
                     $"deposits are screened, and the watcher has read only to block {read}: see 'vaultgrid wallet watch', and repeat the order"
-                );
+                )
+                {
+                    Reason = ReasonKind.DepositsUnread,
+                };
             var left = known.Minus(Promised(asset, [.. state.PaymentsFromNonce(count, null).Where(payment => payment.Nonce < mined)]));
             balance = left < balance ? left : balance;
         }

@@ -64,8 +64,12 @@ internal sealed class EvmExternalFinder(
     {
         var count = account.NextNonce;
         await state.Siblings.RefreshAsync();
-        if (!Unexplained().IsEmpty && await past.CatchUpWithLedgerAsync() is { } unrecalled)
-            return unrecalled;
+        if (!Unexplained().IsEmpty)
+        {
+            if (await past.CatchUpWithLedgerAsync() is { } ledgerFailure)
+                return ledgerFailure;
+        }
+
         var known = await book.FilterSentByWalletAsync(Unexplained());
         await state.ChangeAccountAsync(stored => stored.Examining(known));
         await past.MigrateLegacyAccountAsync(hasExternal: !Unexplained().IsEmpty);
@@ -74,8 +78,12 @@ internal sealed class EvmExternalFinder(
             return null;
 
         var isEarlier = Due().Without(Search.Unread) is [var oldest, ..] && oldest.First < state.Account.ChainRule.OpenedAt;
-        if (isEarlier && !_hasKeyAge && await past.FlagIfKeyPredatesNodesAsync() is { } unaged)
-            return unaged;
+        if (isEarlier && !_hasKeyAge)
+        {
+            if (await past.FlagIfKeyPredatesNodesAsync() is { } keyAgeUnknown)
+                return keyAgeUnknown;
+        }
+
         _hasKeyAge = true;
         return await ReadBelowAsync(count);
     }

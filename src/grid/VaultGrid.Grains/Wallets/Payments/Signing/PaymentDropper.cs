@@ -54,13 +54,20 @@ internal sealed class PaymentDropper(
             return payment;
         if (!freesId)
             return await CloseAndDropAsync();
+        if (version.RequestId is not { } id)
+            return await DropUnlessPossiblySignedAsync();
 
         // Without the lock, a concurrent poll could find the request closed, and drop the payment without freeing its id.
-        using var held = version.RequestId is { } id ? await locks.TakeAsync(id, cancellationToken) : default;
-        var marked = await results.FlagPossiblyLostSignatureAsync(payment, version, cancellationToken);
-        if (marked is { Versions: [{ MayBeSigned: true }] })
-            return marked;
-        return await CloseAndDropAsync();
+        using var held = await locks.TakeAsync(id, cancellationToken);
+        return await DropUnlessPossiblySignedAsync();
+
+        async Task<Payment> DropUnlessPossiblySignedAsync()
+        {
+            var marked = await results.FlagPossiblyLostSignatureAsync(payment, version, cancellationToken);
+            if (marked is { Versions: [{ MayBeSigned: true }] })
+                return marked;
+            return await CloseAndDropAsync();
+        }
 
         async Task<Payment> CloseAndDropAsync()
         {

@@ -35,8 +35,10 @@ internal sealed class GateBooks(IGrainFactory grains, IDepositStore deposits, IW
         // An account may be waiting for this request. It answers all the same, after its keeper's patience at the latest.
         foreach (var name in names)
         {
-            if (await grains.CatchUpAsync(name, cancellationToken) is { } behind)
-                return Spending.NotYet($"the ledger may know of a freeze: {behind.Detail}");
+            if (await grains.CatchUpAsync(name, cancellationToken) is not { } behind)
+                continue;
+            var notYet = Spending.NotYet($"the ledger may know of a freeze: {behind.Detail}");
+            return behind.Reason?.Remedy == Remedies.Person ? notYet with { Reason = behind.Reason } : notYet;
         }
 
         return null;
