@@ -12,10 +12,6 @@ internal sealed class ProgressJudge(Business business)
 
     private IEnumerable<Withdrawal> Open => business.Withdrawals.All.Where(one => one is { End: null, IsExcused: false });
 
-    /// <summary>The promise that a standstill breaks, where its kind has one of its own.</summary>
-    public Promise? NarrowPromise =>
-        business.Withdrawals.All.Exists(one => one.Status?.Reason?.Kind == ReasonKind.NonceGap) ? Promise.GapIsFilled : null;
-
     /// <summary>Needs no lull: no mishap excuses a nonce that was taken in vain.</summary>
     public void CheckNonces()
     {
@@ -41,7 +37,7 @@ internal sealed class ProgressJudge(Business business)
                 continue;
             lastMove = World.Now;
             if (World.Now - began > Bound)
-                Blame(free, NarrowPromise ?? Promise.DuePaymentsEnd, $"after {Bound.Minutes} minutes, {free.Id} is {free.Awaits}");
+                Blame(free, Promise.DuePaymentsEnd, $"after {Bound.Minutes} minutes, {free.Id} is {free.Awaits}");
         }
 
         foreach (var blocked in Open.Where(IsDue).ToList())
@@ -76,12 +72,12 @@ internal sealed class ProgressJudge(Business business)
         if (BlockerOf(blocked) is not { HasBrokenPromise: false } blocker)
             return;
         World.Allow(Allowance.SignedBlocksOthers);
-        var alarms = await business.Desk.Grid.Events.ListAsync(
-            new() { Types = [EventTypes.AlarmRaised], Limit = PageQuery.LimitMax },
-            default
-        );
-        if (!alarms.Is(out var page, out _) || !page.Items.Any(news => blocker.IsNamedIn(news.Data.Alarm!.Detail)))
-            World.Break(Promise.StandstillRaisesAlarm, Describe(blocked, blocker));
+        var account = await business.Desk.Grid.Wallet.GetAccountAsync(blocked.Account.Name, default);
+        var alarm = account.Is(out var status, out _) ? status.StandstillAlarm : null;
+        if (alarm is not null && blocker.IsNamedIn(alarm))
+            World.Reach(Mark.StandstillAlarm);
+        else
+            World.Break(Promise.StandstillRaisesAlarm, $"{Describe(blocked, blocker)}; the alarm is: {alarm ?? "none"}");
     }
 
     private void Blame(Withdrawal one, Promise promise, string how)

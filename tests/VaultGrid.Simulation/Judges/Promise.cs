@@ -58,14 +58,11 @@ internal enum Promise
     RefusalIsDue,
     WaitNamesItsCause,
 
-    /// <summary>A refused cancellation doesn't take the place of the next speed-up.</summary>
+    /// <summary>A cancellation whose own call was refused is not stored any more.</summary>
     RefusalLeavesNothing,
 
     /// <summary>Without an operator, and with up to f holders away, every payment that the model allows ends.</summary>
     DuePaymentsEnd,
-
-    /// <summary>The same behind a free nonce: the wallet orders a transfer that uses it up.</summary>
-    GapIsFilled,
 
     /// <summary>A payment that gives way blocks no other by a nonce that it couldn't use when it took it.</summary>
     NonceOnlyWhenPayable,
@@ -90,7 +87,7 @@ internal enum Promise
     /// <summary>A Bitcoin account shows what the blocks give it, whatever has passed a pool.</summary>
     BalanceIsTrue,
 
-    /// <summary>Ledgers and watchers report nothing that <c>doctor</c> would complain of.</summary>
+    /// <summary>Accounts, ledgers and watchers report nothing that <c>doctor</c> would complain of.</summary>
     WalletIsHealthy,
     CallsEnd,
 

@@ -9,9 +9,6 @@ internal sealed class Repair(Scene scene, Task work)
 
     private World World => scene.World;
 
-    private Promise AwaitedPromise =>
-        (_awaited.Promise == Promise.PaymentsEnd ? scene.Business!.Progress.NarrowPromise : null) ?? _awaited.Promise;
-
     public async Task DemandAsync()
     {
         foreach (var chain in scene.Business?.Desk.Chains ?? [])
@@ -24,7 +21,7 @@ internal sealed class Repair(Scene scene, Task work)
         if (demands.IsCompleted)
             await demands;
         else
-            World.Break(AwaitedPromise, $"after {Patience.TotalMinutes} minutes: {_awaited.Why}");
+            World.Break(_awaited.Promise, $"after {Patience.TotalMinutes} minutes: {_awaited.Why}");
     }
 
     private async Task DemandAllAsync()

@@ -76,6 +76,12 @@ internal sealed class WalletOperator(Business business)
             Setbacks.Unless(isSound, $"{ledger}, lagging at [{string.Join(", ", ledger.Lagging)}]");
         }
 
+        foreach (var account in Desk.Accounts)
+        {
+            var alarm = (await Wallet.GetAccountAsync(account.Name, default).OrSetback()).StandstillAlarm;
+            Setbacks.Unless(alarm is null, alarm!);
+        }
+
         foreach (var account in Desk.HotAccounts)
         {
             var watch = await Wallet.GetWatchAsync(account.Name, default).OrSetback();

@@ -12,10 +12,7 @@ internal sealed class Replacements(Desk desk, DeskModel model, Signatures signat
         var (level, asked) = (one.Account.Chain.FeeLevel, World.Now);
         var answer = await Wallet.SpeedUpAsync(one.Account.Name, one.Id, new(), default);
         if (answer.Is(out var payment, out var refusal))
-        {
             refusal = await signatures.AuthoriseAsync(one, payment);
-            JudgeLeftover(one, payment, refusal);
-        }
 
         World.Trace.Tell($"{one.Id} is sped up: {refusal?.ToString() ?? "ok"}");
         if (refusal is null)
@@ -29,21 +26,45 @@ internal sealed class Replacements(Desk desk, DeskModel model, Signatures signat
     {
         World.Trace.Tell($"{one.Id} is to be cancelled");
         one.MayBeCancelled = true;
+        one.CancellationsUnderWay++;
+        try
+        {
+            await CancelOrFreeAccountAsync(one);
+        }
+        finally
+        {
+            one.CancellationsUnderWay--;
+        }
+    }
+
+    private async Task CancelOrFreeAccountAsync(Withdrawal one)
+    {
         var payment = await Wallet.CancelAsync(one.Account.Name, one.Id, new(), default).OrSetback();
         var refusal = await signatures.AuthoriseAsync(one, payment);
         if (refusal?.Code != RefusalCode.PolicyRules)
             return;
 
-        // The other way to be rid of a payment that waits.
         World.Reach(Mark.RefusedCancellation);
-        await SpeedUpAsync(one);
+        JudgeLeftover(one, await Wallet.GetPaymentAsync(one.Account.Name, one.Id, default).OrSetback());
+
+        // The other ways to be rid of a payment that waits.
+        if (World.Dice.For($"{one.Id} refused").OneIn(2))
+        {
+            await SpeedUpAsync(one);
+            return;
+        }
+
+        payment = await Wallet.CancelAsync(one.Account.Name, one.Id, new() { ByQuorum = true }, default).OrSetback();
+        World.Reach(Mark.CancelledByQuorum, payment.RequestId is not null);
+        _ = await signatures.AuthoriseAsync(one, payment);
     }
 
-    private void JudgeLeftover(Withdrawal one, PaymentStatus spedUp, Refusal? refusal)
+    // The call that takes a refused cancellation back may be lost, or another cancellation may be under way.
+    private void JudgeLeftover(Withdrawal one, PaymentStatus payment)
     {
-        if (refusal?.Code != RefusalCode.PolicyRules || spedUp.Transactions[^1] is not { Cancels: true, Hash: null })
+        if (payment is not { RequestId: null, Transactions: [.., { Cancels: true, Hash: null }] } || one.CancellationsUnderWay > 1)
             return;
-        one.HasBrokenPromise = true;
-        World.Break(Promise.RefusalLeavesNothing, $"the speed-up of {one.Id} is the cancellation that was refused");
+        if (!model.MayBeTrue(Cause.Machines, one, World.Now))
+            World.Break(Promise.RefusalLeavesNothing, $"the refused cancellation of {one.Id} is still stored");
     }
 }

@@ -66,6 +66,8 @@ internal sealed class Withdrawal
 
     public bool MayBeCancelled { get; set; }
 
+    public int CancellationsUnderWay { get; set; }
+
     public int TimesFreed { get; set; }
 
     /// <summary>The first end that the backend was told.</summary>
