@@ -1,0 +1,143 @@
+using VaultGrid.Chain;
+using VaultGrid.Chain.Evm;
+using VaultGrid.Simulation;
+using VaultGrid.Testing.Chains;
+using static VaultGrid.Client.PaymentStates;
+
+namespace VaultGrid.Grains.Tests.Desks;
+
+/// <summary>An approved payment gets its nonce only when it can be signed and mined.</summary>
+[OnLoop, Long]
+public sealed class DeferredNonceTests : PayingDeskTests
+{
+    [Fact]
+    public async Task Offer_is_raised_within_the_ceiling_where_fees_rose_while_people_approved()
+    {
+        await OpenPayingDeskAsync("evm+slow-polls");
+        var large = await AskAsync("large");
+        await ChangeFeesAsync(3);
+
+        await ApproveAsync(large);
+
+        var paid = await UntilAsync("large", Final);
+        Assert.True(FeeOf(paid) > FeeOf(large));
+        Assert.Equal((large.RequestId, large.FeeCeiling), (paid.RequestId, paid.FeeCeiling));
+
+        static decimal FeeOf(PaymentStatus payment) => Simulation.Asset.Parse(payment.Transactions.Single().MaxFee);
+    }
+
+    [Fact]
+    public async Task Fees_beyond_the_ceiling_hold_up_only_that_payment_until_they_fall()
+    {
+        await OpenPayingDeskAsync("evm+slow-polls");
+        var large = await AskAsync("large");
+        await ChangeFeesAsync(20);
+
+        await ApproveAsync(large);
+
+        await AssertOvertakenAsync("large", ReasonKind.FeeAboveCeiling);
+        await ChangeFeesAsync(1);
+        await UntilAsync("large", Final);
+    }
+
+    [Fact]
+    public async Task Fees_beyond_the_permit_hold_up_only_that_payment()
+    {
+        await OpenPayingDeskAsync("evm+slow-polls");
+        var probe = await AskAsync("probe");
+        await Wallet.CancelAsync(Hot, "probe", new(), Cancellation).OrSetback();
+        await ReplaceQuorumPermitAsync($"permit transfer fee {probe.Transactions[0].MaxFee} ETH");
+        var large = await AskAsync("large");
+        await ChangeFeesAsync(3);
+
+        await ApproveAsync(large);
+
+        await AssertOvertakenAsync("large", ReasonKind.FeeAboveCeiling);
+    }
+
+    [Theory, InlineData("evm+quorum-total+slow-polls"), InlineData("evm+four-holders+quorum-total+slow-polls")]
+    public async Task Of_two_payments_that_a_total_has_room_for_singly_only_one_takes_a_nonce(string desk)
+    {
+        await OpenPayingDeskAsync(desk);
+        PaymentStatus[] both = [await AskAsync("first", "6"), await AskAsync("second", "6.5")];
+
+        await Task.WhenAll(both.Select(ApproveAsync));
+
+        await World.SleepAsync(20);
+        var now = await Task.WhenAll(both.Select(payment => GetAsync(payment.Id)));
+        await AssertOvertakenAsync(Assert.Single(now, payment => payment.State == Unsigned).Id, ReasonKind.TotalFreesTooLate);
+    }
+
+    [Fact]
+    public async Task Payment_whose_funds_have_left_meanwhile_takes_no_nonce_until_they_are_back()
+    {
+        await OpenPayingDeskAsync("evm+slow-polls");
+        var large = await AskAsync("large", "5");
+        await SetBalanceAsync("0x3782dace9d900000"); // 4 ETH
+
+        await ApproveAsync(large);
+
+        await World.SleepAsync(20);
+        var waiting = await GetAsync("large");
+        Assert.Equal((null, ReasonKind.InsufficientFunds), (waiting.Nonce, waiting.Reason?.Kind));
+        Desk.Hot.Fund(World.Now);
+        await UntilAsync("large", Final);
+    }
+
+    [Fact]
+    public async Task Payment_that_expires_in_a_freeze_says_so()
+    {
+        await OpenPayingDeskAsync("evm+slow-polls");
+        var large = await AskAsync("large");
+        await Scene.Freezing.BeginAsync(client: null);
+        await ApproveAsync(large);
+        await World.SleepAsync(20);
+
+        Scene.Leap(TimeSpan.FromHours(25));
+
+        Assert.EndsWith("because its key was frozen", (await UntilAsync("large", Dropped)).Detail, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Screened_account_fills_a_gap_that_opens_long_after_its_last_order()
+    {
+        await OpenPayingDeskAsync("evm+screening+slow-polls");
+        PaymentStatus[] orders = [await Kept("first"), await Kept("cancelled"), await Kept("last")];
+        await ApproveAsync(orders[0]);
+        await ApproveAsync(orders[2]);
+        await UntilAsync("first", Final);
+
+        await Wallet.CancelAsync(Hot, "cancelled", new(), Cancellation).OrSetback();
+
+        Assert.Equal(orders[2].Nonce, (await UntilAsync("last", Final)).Nonce);
+
+        Task<PaymentStatus> Kept(string id) => AskAsync(id, givesWay: false);
+    }
+
+    // A later own call is paid, and the payment still waits without a nonce.
+    private async Task AssertOvertakenAsync(string id, ReasonKind reason)
+    {
+        await World.SleepAsync(20);
+        await PayByOwnCallAsync("small");
+        await UntilAsync("small", Final);
+        var waiting = await GetAsync(id);
+        Assert.Equal((Unsigned, null, reason), (waiting.State, waiting.Nonce, waiting.Reason?.Kind));
+    }
+
+    private Task ReplaceQuorumPermitAsync(string permit) => Scene.Key.ChangeRoutinelyAsync(Desk.Estate.Home, policy =>
+        {
+            var rules = policy.Rules!;
+            var permits = rules.Rules.Where(rule => !rule.Callers.IsEmpty).Append(Model.Rules.PolicyRule.Understand(permit).Value);
+            var next = Model.Rules.PolicyRules.Create(permits, rules.Tokens, rules.Addresses, []).Value;
+            return (policy with { Rules = next }).Following(policy, keepsRequests: false);
+        });
+
+    private async Task SetBalanceAsync(string wei)
+    {
+        var ledger = (MemoryEvm)Chain.Ledger;
+        using var handler = new MemoryNodeHandler(ledger);
+        using var client = new EvmChain(ChainSettings.Evm(ledger.ChainId, ledger.Nodes[0].Url), World.Clock, handler);
+        await client.AskAsync("anvil_setBalance", [Desk.Hot.Address, wei], Cancellation).OrSetback();
+        await World.SleepAsync(2 * SimulatedChain.BlockSeconds);
+    }
+}

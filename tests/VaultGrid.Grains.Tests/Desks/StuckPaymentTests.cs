@@ -1,0 +1,125 @@
+using VaultGrid.Simulation;
+using static VaultGrid.Client.PaymentStates;
+
+namespace VaultGrid.Grains.Tests.Desks;
+
+/// <summary>A payment that has its nonce and is stuck: the alarm, and the commands that free its account.</summary>
+[OnLoop, Long]
+public sealed class StuckPaymentTests : PayingDeskTests
+{
+    // As on the first day, the backend may pay only the address book, which lacks the account itself.
+    private const string FirstDay = "evm+book+slow-polls";
+
+    [Fact]
+    public async Task Alarm_names_the_request_of_a_payment_that_keeps_its_place_and_ends_with_its_approval()
+    {
+        await OpenPayingDeskAsync(FirstDay);
+        var kept = await AskAsync("kept", givesWay: false);
+        await World.SleepAsync(60);
+        Assert.Null(await AlarmAsync());
+
+        await PayByOwnCallAsync("behind");
+        await World.SleepAsync(20);
+        Assert.Null(await AlarmAsync());
+        await World.SleepAsync(30);
+        var alarm =
+            $"'hot' stands still at nonce {kept.Nonce}, behind payment kept, which waits for approvals: approve or reject request {kept.RequestId}";
+        Assert.Equal(alarm, await AlarmAsync());
+
+        await Desk.Estate.Home.RestartAsync();
+        await World.SleepAsync(60);
+        await ApproveAsync(kept);
+        await UntilAsync("behind", Final);
+        Assert.Null(await AlarmAsync());
+        string[] types = [EventTypes.AlarmRaised, EventTypes.AlarmCleared];
+        var told = await Desk.Grid.Events.ListAsync(new() { Types = types, Account = Hot }, Cancellation).OrSetback();
+        Assert.Equal(types.Select(type => $"{type} standstill {alarm}"), told.Items.Select(Words));
+
+        static string Words(GridEvent news) => $"{news.Type} {news.Data.Alarm!.Kind} {news.Data.Alarm.Detail}";
+    }
+
+    [Fact]
+    public async Task Command_that_the_alarm_names_frees_the_account_of_a_frozen_client()
+    {
+        await OpenPayingDeskAsync(FirstDay);
+        await StickAsync("stuck");
+        await PayByOwnCallAsync("behind");
+        await Scene.Freezing.BeginAsync("backend");
+        await World.SleepAsync(40);
+        Assert.EndsWith("run 'vaultgrid wallet speed-up hot stuck --by-quorum'", await AlarmAsync(), StringComparison.Ordinal);
+
+        await ApproveAsync(await Wallet.SpeedUpAsync(Hot, "stuck", new() { ByQuorum = true }, Cancellation).OrSetback());
+
+        await UntilAsync("stuck", Final);
+        await UntilAsync("behind", Final);
+        Assert.Null(await AlarmAsync());
+    }
+
+    [Fact]
+    public async Task Refused_cancellation_is_taken_back_and_the_quorum_can_cancel_instead()
+    {
+        await OpenPayingDeskAsync(FirstDay);
+        await StickAsync("stuck");
+        var payer = await PayerAsync();
+
+        var refused = await payer.SignAsync(await CancelAsync(new()), Cancellation);
+
+        Assert.Equal(RefusalCode.PolicyRules, refused.Code());
+        Assert.Single((await GetAsync("stuck")).Transactions);
+        await CancelAsync(new());
+        await ApproveAsync(await CancelAsync(new() { ByQuorum = true }));
+        await UntilAsync("stuck", Cancelled);
+    }
+
+    [Fact]
+    public async Task Speed_up_takes_the_place_of_a_cancellation_that_its_caller_never_signed()
+    {
+        await OpenPayingDeskAsync(FirstDay);
+        await StickAsync("stuck");
+        var cancellation = await CancelAsync(new());
+
+        var order = new ReplacementOrder { Replaces = cancellation.Hash };
+        var faster = await Wallet.SpeedUpAsync(Hot, "stuck", order, Cancellation).OrSetback();
+
+        Assert.True(faster.Transactions is [_, { Cancels: false, Hash: null }]);
+        var late = new SignedPayment(cancellation.Unsigned!.Value) { Declined = true };
+        Assert.Equal(2, (await Wallet.SubmitSignedAsync(Hot, "stuck", late, Cancellation).OrSetback()).Transactions.Count);
+        await (await PayerAsync()).SignAsync(faster, Cancellation).OrSetback();
+        await UntilAsync("stuck", Final);
+    }
+
+    [Fact]
+    public async Task Refused_command_leaves_the_replacement_that_waits_for_approvals()
+    {
+        await OpenPayingDeskAsync(FirstDay);
+        await StickAsync("stuck");
+        var faster = await Wallet.SpeedUpAsync(Hot, "stuck", new() { ByQuorum = true }, Cancellation).OrSetback();
+
+        var refused = await Wallet.CancelAsync(Hot, "stuck", new() { FeeCeiling = "0.000000001" }, Cancellation);
+
+        Assert.Equal(RefusalCode.ChainFee, refused.Code());
+        Assert.Equal(faster.RequestId, (await GetAsync("stuck")).RequestId);
+    }
+
+    [Fact]
+    public async Task Cancellation_that_was_accepted_in_a_freeze_goes_before_its_payment_at_the_lift()
+    {
+        await OpenPayingDeskAsync(FirstDay);
+        var (first, second) = (await AskAsync("first", givesWay: false), await AskAsync("second", "2", givesWay: false));
+        await ApproveAsync(second);
+        await UntilAsync("second", Signed);
+        await Scene.Freezing.BeginAsync(client: null);
+        await ApproveAsync(first);
+        await Wallet.CancelAsync(Hot, "second", new(), Cancellation).OrSetback();
+        await World.SleepAsync(20);
+        var sent = new List<Simulation.Payout>();
+        Chain.Sent += (payout, _) => sent.Add(payout);
+
+        await Scene.Freezing.LiftAsync();
+
+        await UntilAsync("second", Cancelled);
+        Assert.DoesNotContain(sent, payout => payout.Units == Chain.Coin.Units(2));
+    }
+
+    private Task<PaymentStatus> CancelAsync(ReplacementOrder order) => Wallet.CancelAsync(Hot, "stuck", order, Cancellation).OrSetback();
+}
