@@ -21,7 +21,7 @@ internal sealed class PolicyClaims
         }
     }
 
-    /// <summary>True while a recent claim names a policy that this change neither enacts nor replaces.</summary>
+    /// <summary>True if a key holder recently reported a newer policy that this change neither enacts nor replaces.</summary>
     public bool HaveRivalOf(ChangePolicyRequest change, DateTimeOffset now) =>
         _claims.Exists(claim =>
             now.IsWithin(Lifetime, claim.Since) && claim.Said.Policy != change.NextPolicy && claim.Said.Policy != change.Replaces

@@ -21,7 +21,7 @@ internal sealed class NonceGapPreapprovals(IChainAccount onChain, AccountState s
         return fee.Refusal is { } refusal && !refusal.Code.IsRetriable() ? UInt256.Zero : fee;
     }
 
-    /// <summary>The nonce gaps that these new payments may fill; null if there are none, or the policy's fee limit is too low.</summary>
+    /// <summary>The lower nonces for which these payments' approvals are to cover zero-value fillers; null if there are none.</summary>
     public NonceGaps? ChooseFillableNonces(List<Payment> payments, UInt256 fillerFee, PaymentTerms terms)
     {
         if (fillerFee.IsZero)
