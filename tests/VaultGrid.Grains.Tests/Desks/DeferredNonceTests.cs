@@ -1,5 +1,6 @@
 using VaultGrid.Chain;
 using VaultGrid.Chain.Evm;
+using VaultGrid.Model.Rules;
 using VaultGrid.Simulation;
 using VaultGrid.Testing.Chains;
 using static VaultGrid.Client.PaymentStates;
@@ -22,8 +23,6 @@ public sealed class DeferredNonceTests : PayingDeskTests
         var paid = await UntilAsync("large", Final);
         Assert.True(FeeOf(paid) > FeeOf(large));
         Assert.Equal((large.RequestId, large.FeeCeiling), (paid.RequestId, paid.FeeCeiling));
-
-        static decimal FeeOf(PaymentStatus payment) => Simulation.Asset.Parse(payment.Transactions.Single().MaxFee);
     }
 
     [Fact]
@@ -41,12 +40,23 @@ public sealed class DeferredNonceTests : PayingDeskTests
     }
 
     [Fact]
-    public async Task Fees_beyond_the_permit_hold_up_only_that_payment()
+    public async Task Offer_is_raised_only_as_far_as_the_permit_allows()
     {
         await OpenPayingDeskAsync("evm+slow-polls");
-        var probe = await AskAsync("probe");
-        await Wallet.CancelAsync(Hot, "probe", new(), Cancellation).OrSetback();
-        await ReplaceQuorumPermitAsync($"permit transfer fee {probe.Transactions[0].MaxFee} ETH");
+        await LimitQuorumFeeAsync(timesUsual: 2);
+        var large = await AskAsync("large");
+        await ChangeFeesAsync(3);
+
+        await ApproveAsync(large);
+
+        Assert.Single((await UntilAsync("large", Final)).Transactions);
+    }
+
+    [Fact]
+    public async Task Fees_that_only_a_delayed_permit_allows_hold_up_only_that_payment()
+    {
+        await OpenPayingDeskAsync("evm+slow-polls");
+        await LimitQuorumFeeAsync(timesUsual: 1);
         var large = await AskAsync("large");
         await ChangeFeesAsync(3);
 
@@ -99,6 +109,17 @@ public sealed class DeferredNonceTests : PayingDeskTests
     }
 
     [Fact]
+    public async Task Order_of_a_frozen_client_is_refused_before_it_is_stored()
+    {
+        await OpenPayingDeskAsync("evm+slow-polls");
+        await Scene.Freezing.BeginAsync("backend");
+
+        Assert.StartsWith("key.frozen", await PayByOwnCallAsync("frozen").WhyNot(), StringComparison.Ordinal);
+
+        Assert.Equal(RefusalCode.ResourceUnknown, (await Wallet.GetPaymentAsync(Hot, "frozen", Cancellation)).Code());
+    }
+
+    [Fact]
     public async Task Screened_account_fills_a_gap_that_opens_long_after_its_last_order()
     {
         await OpenPayingDeskAsync("evm+screening+slow-polls");
@@ -114,6 +135,8 @@ public sealed class DeferredNonceTests : PayingDeskTests
         Task<PaymentStatus> Kept(string id) => AskAsync(id, givesWay: false);
     }
 
+    private static decimal FeeOf(PaymentStatus payment) => Simulation.Asset.Parse(payment.Transactions.Single().MaxFee);
+
     // A later own call is paid, and the payment still waits without a nonce.
     private async Task AssertOvertakenAsync(string id, ReasonKind reason)
     {
@@ -124,13 +147,20 @@ public sealed class DeferredNonceTests : PayingDeskTests
         Assert.Equal((Unsigned, null, reason), (waiting.State, waiting.Nonce, waiting.Reason?.Kind));
     }
 
-    private Task ReplaceQuorumPermitAsync(string permit) => Scene.Key.ChangeRoutinelyAsync(Desk.Estate.Home, policy =>
+    // The quorum may pay up to that fee at once, and any fee after an hour.
+    private async Task LimitQuorumFeeAsync(int timesUsual)
+    {
+        var fee = timesUsual * FeeOf(await AskAsync("probe"));
+        await Wallet.CancelAsync(Hot, "probe", new(), Cancellation).OrSetback();
+        string[] added = [FormattableString.Invariant($"permit transfer fee {fee} ETH"), "permit transfer after 1h"];
+        await Scene.Key.ChangeRoutinelyAsync(Desk.Estate.Home, policy =>
         {
             var rules = policy.Rules!;
-            var permits = rules.Rules.Where(rule => !rule.Callers.IsEmpty).Append(Model.Rules.PolicyRule.Understand(permit).Value);
-            var next = Model.Rules.PolicyRules.Create(permits, rules.Tokens, rules.Addresses, []).Value;
+            var permits = rules.Rules.Where(rule => !rule.Callers.IsEmpty).Concat(added.Select(text => PolicyRule.Understand(text).Value));
+            var next = PolicyRules.Create(permits, rules.Tokens, rules.Addresses, []).Value;
             return (policy with { Rules = next }).Following(policy, keepsRequests: false);
         });
+    }
 
     private async Task SetBalanceAsync(string wei)
     {

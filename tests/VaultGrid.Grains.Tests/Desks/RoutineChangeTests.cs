@@ -39,7 +39,8 @@ public sealed class RoutineChangeTests : SimulatedDeskTests
         var price = context.JudgeOf(request)!.Rules!.Prices[0].Worth;
         Assert.True(worth.Any(fact => fact.Value.Contains($": {price} of", StringComparison.Ordinal)), "approvers see only the old price");
 
-        Chain.Ledger.IsCongested = true;
+        // Fees rise only once it is sent: before, the wallet would raise its first offer.
+        Chain.Sent += (_, _) => Chain.Ledger.IsCongested = true;
         await Desk.Estate.Admins.ApproveAsync(Desk.Estate.Home, request.Id);
         await world.SleepAsync(15);
         await PolicyChanges.ChangePriceAsync(Scene, site);

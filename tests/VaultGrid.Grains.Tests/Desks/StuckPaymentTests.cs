@@ -46,13 +46,45 @@ public sealed class StuckPaymentTests : PayingDeskTests
         await PayByOwnCallAsync("behind");
         await Scene.Freezing.BeginAsync("backend");
         await World.SleepAsync(40);
-        Assert.EndsWith("run 'vaultgrid wallet speed-up hot stuck --by-quorum'", await AlarmAsync(), StringComparison.Ordinal);
+        Assert.Contains("run 'vaultgrid wallet speed-up hot stuck --by-quorum'", await AlarmAsync(), StringComparison.Ordinal);
 
-        await ApproveAsync(await Wallet.SpeedUpAsync(Hot, "stuck", new() { ByQuorum = true }, Cancellation).OrSetback());
+        var faster = await Wallet.SpeedUpAsync(Hot, "stuck", new() { ByQuorum = true }, Cancellation).OrSetback();
+        await World.SleepAsync(60);
+        Assert.EndsWith($"approve or reject request {faster.RequestId}", await AlarmAsync(), StringComparison.Ordinal);
+        await ApproveAsync(faster);
 
         await UntilAsync("stuck", Final);
         await UntilAsync("behind", Final);
         Assert.Null(await AlarmAsync());
+    }
+
+    [Fact]
+    public async Task Alarm_asks_for_the_lift_while_a_cancellation_waits_for_it()
+    {
+        await OpenPayingDeskAsync(FirstDay);
+        await StickAsync("stuck");
+        var cancellation = await CancelAsync(new() { ByQuorum = true });
+        await Scene.Freezing.BeginAsync(client: null);
+        await ApproveAsync(cancellation);
+
+        await World.SleepAsync(60);
+
+        Assert.EndsWith("have the quorum lift the freeze", await AlarmAsync(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Alarm_asks_for_the_lift_while_a_gap_filler_waits_for_it()
+    {
+        await OpenPayingDeskAsync(FirstDay);
+        await AskAsync("first", givesWay: false);
+        await ApproveAsync(await AskAsync("second", "2", givesWay: false));
+        await UntilAsync("second", Signed);
+        await Scene.Freezing.BeginAsync(client: null);
+        await Wallet.CancelAsync(Hot, "first", new(), Cancellation).OrSetback();
+
+        await World.SleepAsync(60);
+
+        Assert.Matches("behind payment gap-.* lift the freeze$", await AlarmAsync());
     }
 
     [Fact]

@@ -23,13 +23,17 @@ internal sealed class FreezeView(IGrainFactory grains, AuthoritiesView authoriti
     /// <param name="key">The hash of the key's birth record.</param>
     /// <param name="asked">What stands in a request's place, which may be a client's call.</param>
     /// <param name="certificates">Those that come beside it, of which screeners' and callers' matter.</param>
-    public async ValueTask<Refusal?> CheckAsync(Hash256 key, ReadOnlyMemory<byte> asked, IEnumerable<ReadOnlyMemory<byte>> certificates)
+    public ValueTask<Refusal?> CheckAsync(Hash256 key, ReadOnlyMemory<byte> asked, IEnumerable<ReadOnlyMemory<byte>> certificates) =>
+        CheckClientsAsync(key, ClientsOf(asked, certificates));
+
+    /// <summary>Refuses a use of a key by these clients that a freeze forbids. The names are read only if the key has a freeze.</summary>
+    public async ValueTask<Refusal?> CheckClientsAsync(Hash256 key, IEnumerable<string> clients)
     {
         if ((await GetAsync(fresh: false)).OfKey(key).IsEmpty)
             return null;
 
         // A lift counts at once.
-        return (await GetAsync(fresh: true)).OfKey(key).Forbids(ClientsOf(certificates.Append(CallerOf(asked))));
+        return (await GetAsync(fresh: true)).OfKey(key).Forbids(clients);
     }
 
     /// <summary>Follows a change that is done: it may have lifted a freeze, or have given a frozen key to a node.</summary>
@@ -66,9 +70,9 @@ internal sealed class FreezeView(IGrainFactory grains, AuthoritiesView authoriti
     private static ReadOnlyMemory<byte> CallerOf(ReadOnlyMemory<byte> asked) =>
         CallDocument.Parse(RequestPart.Unwrapped(asked.Span)).Is(out var call, out _) ? call.Call.Certificate : default;
 
-    private IEnumerable<string> ClientsOf(IEnumerable<ReadOnlyMemory<byte>> certificates)
+    private IEnumerable<string> ClientsOf(ReadOnlyMemory<byte> asked, IEnumerable<ReadOnlyMemory<byte>> certificates)
     {
-        foreach (var der in certificates)
+        foreach (var der in certificates.Append(CallerOf(asked)))
         {
             if (
                 authorities.Certificates.Parse(der.Span).Is(out var certificate, out _)

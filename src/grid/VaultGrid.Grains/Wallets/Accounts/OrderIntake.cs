@@ -44,6 +44,14 @@ internal sealed class OrderIntake(
         if (await reserved.RefreshAsync() is { } doubt)
             return doubt;
         var prepared = await writer.ValidateAndDraftAsync(order, cancellationToken);
+
+        // A caller that built the transaction may have it approved instead.
+        if (prepared.Refusal is null && order is { CallerSigns: true, Transaction.IsEmpty: true, Sweep: null })
+        {
+            if (await checks.BeforeOwnCallOrderAsync(order) is { } unsignable)
+                prepared = unsignable;
+        }
+
         if (order.Sweep is null)
         {
             if (await checks.BeforeOrderAsync(writer.PayeeAndAmountOf(order), prepared.Refusal) is { } held)

@@ -25,7 +25,7 @@ internal sealed class PaymentCheckFactory(
         PaymentScreening screening
     ) =>
         new([
-            new KeyFreezeCheck(freezes),
+            new KeyFreezeCheck(freezes, state),
             // Reads the policy and its delay, which later checks use.
             new ApprovalsCheck(requests, state, time),
             new HeldFundsCheck(requests, gate),
@@ -33,7 +33,7 @@ internal sealed class PaymentCheckFactory(
             new RequiredSignersOnlineCheck(grains),
             new PolicyDelayCheck(requests, onChain, state, time),
             // May raise the fee, which the next two checks count.
-            new FeeCheck(requests, onChain, terms, time),
+            new FeeCheck(onChain, terms),
             new FundsCheck(onChain),
             new SpendingLimitsCheck(requests, onChain, terms, totals),
             // Last, since a verdict gets stale while a payment waits for anything else.

@@ -20,21 +20,45 @@ internal static class StandstillText
 
     private static string ObstacleAndAction(WalletAccount account, Payment blocker)
     {
-        var reason = blocker.WaitReason()?.Kind;
-        if (reason == ReasonKind.ApprovalsMissing && blocker.AwaitedRequest() is { } request)
-            return $"which waits for approvals: approve or reject request {request}";
-        if (reason == ReasonKind.PossiblyPaid)
+        var (reason, payment) = (blocker.WaitReason(), $"{account.Name} {blocker.Id}");
+        if (reason?.Kind == ReasonKind.PossiblyPaid)
             return $"which may have been paid: see 'vaultgrid wallet strangers {account.Name}'";
-        if (blocker.LastSigned() is null)
-            return $"which is not signed: run 'vaultgrid wallet cancel {account.Name} {blocker.Id}'";
-        if (reason == ReasonKind.InsufficientFunds)
+        if (reason?.Kind == ReasonKind.Frozen)
+            return "which a freeze holds up: have the quorum lift the freeze";
+        if (reason?.Kind == ReasonKind.InsufficientFunds)
             return $"which the balance can't cover: send {blocker.Coin.Symbol} to {account.Address}";
+        if (AwaitsApprovers(blocker))
+            return $"which waits for approvals: approve or reject request {blocker.AwaitedRequest()}";
+
+        // Cancelling abandons a payment that may be signed, and a gap filler would only be ordered again.
+        if (blocker is { Order: not null, Versions: [{ Hash: null, MayBeSigned: false }] })
+            return $"which is not signed ({reason?.Name}): wait, or run 'vaultgrid wallet cancel {payment}'";
+        if (!NeedsHigherFee(blocker))
+            return $"which is held up ({reason?.Name}): 'vaultgrid wallet status {payment}' says what it needs";
 
         // Whoever reads the alarm need not be the client whose own call signed the payment.
         var isOwnCall = account.Key is not null && blocker.Versions.All(version => version.RequestId is null);
-        var arguments = $"{account.Name} {blocker.Id}{(isOwnCall ? " --by-quorum" : "")}";
-        return reason == ReasonKind.Other
-            ? $"which blockchain nodes refuse: run 'vaultgrid wallet cancel {arguments}'"
-            : $"which no block takes: run 'vaultgrid wallet speed-up {arguments}'";
+        return $"which no block takes: run 'vaultgrid wallet speed-up {payment}{(isOwnCall ? " --by-quorum" : "")}', "
+            + "with a higher --fee-ceiling if the command asks for one";
     }
+
+    // Each broadcast of the earlier transaction overwrites a replacement's reason.
+    private static bool AwaitsApprovers(Payment payment) =>
+        payment.Pending() is { RequestId: not null } pending
+        && (
+            payment.Reason?.Kind == ReasonKind.ApprovalsMissing
+            || (pending.ApprovedIn is null && payment.CanBeSent() && IsOfBroadcast(payment.Reason))
+        );
+
+    private static bool IsOfBroadcast(RefusalReason? reason) =>
+        reason?.Kind is null or ReasonKind.Underpriced or ReasonKind.BroadcastFailed;
+
+    private static bool NeedsHigherFee(Payment payment) =>
+        payment.CanBeSent()
+        && payment.Pending()?.RequestId is null
+        && payment.WaitReason()?.Kind
+            is ReasonKind.Underpriced
+                or ReasonKind.InProgress
+                or ReasonKind.NotReplaced
+                or ReasonKind.CallerSignature;
 }

@@ -12,9 +12,9 @@ internal sealed class StandstillWatch(IChainAccount onChain, AccountState state,
     // For a transaction in the nodes' mempools that has no known obstacle.
     private static readonly TimeSpan MempoolPatience = TimeSpan.FromMinutes(10);
 
-    // The chain's next nonce and its newest signed transaction, and since when neither has changed.
-    private ((ulong Nonce, string? Hash) Head, DateTimeOffset Since)? _waiting;
-    private bool _hasLooked;
+    // The chain's next nonce and its newest signed transaction, and since when signed payments have waited for those.
+    private (ulong Nonce, string? Hash)? _head;
+    private DateTimeOffset? _since;
 
     /// <summary>Raises, rewords or clears the alarm. Call it after a poll that has read the chain and tried to fill gaps.</summary>
     public async Task UpdateAsync()
@@ -23,27 +23,31 @@ internal sealed class StandstillWatch(IChainAccount onChain, AccountState state,
         if (onChain is not INonceAccount account || state.Account.Parent is not null)
             return;
         var alarm = FindAlarm(account.NextNonce);
-        _hasLooked = true;
         if (alarm != state.Account.StandstillAlarm)
             await state.ChangeAccountAsync(row => row with { StandstillAlarm = alarm });
     }
 
+    private static TimeSpan PatienceFor(Payment? blocker) =>
+        blocker is { State: PaymentState.Sent } && blocker.WaitReason()?.Kind is ReasonKind.InProgress or ReasonKind.NotReplaced
+            ? MempoolPatience
+            : Patience;
+
     private string? FindAlarm(ulong nonce)
     {
-        if (!state.Open.Any(payment => payment.Nonce >= nonce && payment.CanBeSent()))
+        var (blocker, now) = (state.PaymentsFromNonce(nonce).FirstOrDefault(payment => payment.Nonce == nonce), time.GetUtcNow());
+        var head = (nonce, blocker?.LastSigned()?.Hash);
+        var hasMoved = _head is not null && _head != head;
+        var waits = state.Open.Any(payment => payment.Nonce >= nonce && payment.CanBeSent());
+        _head = head;
+        if (hasMoved || !waits)
         {
-            _waiting = null;
+            _since = null;
             return null;
         }
 
-        var blocker = state.PaymentsFromNonce(nonce).FirstOrDefault(payment => payment.Nonce == nonce);
-        var (head, now) = ((nonce, blocker?.LastSigned()?.Hash), time.GetUtcNow());
-
-        // An alarm that an earlier activation raised has had its patience.
-        if (_waiting is null || _waiting.Value.Head != head)
-            _waiting = (head, !_hasLooked && state.Account.StandstillAlarm is not null ? now - MempoolPatience : now);
-        var patience =
-            blocker is { State: PaymentState.Sent } && blocker.WaitReason()?.Kind == ReasonKind.InProgress ? MempoolPatience : Patience;
-        return now - _waiting.Value.Since < patience ? null : StandstillText.Of(state.Account, nonce, blocker);
+        // An alarm stays until the head moves, also one that an earlier activation raised.
+        _since ??= now;
+        var isDue = state.Account.StandstillAlarm is not null || now - _since >= PatienceFor(blocker);
+        return isDue ? StandstillText.Of(state.Account, nonce, blocker) : null;
     }
 }

@@ -4,31 +4,31 @@ namespace VaultGrid.Grains.Wallets;
 /// Gives a payment no transaction nonce while no block would take its fee. If the base fee has risen above the offer while people approved,
 /// the offer is raised first, as far as the approved ceiling and the key's rules allow.
 /// </summary>
-internal sealed class FeeCheck(WalletSigningRequests requests, IChainAccount onChain, AccountPolicyReader accountTerms, TimeProvider time)
-    : IPaymentCheck
+internal sealed class FeeCheck(IChainAccount onChain, AccountPolicyReader accountTerms) : IPaymentCheck
 {
-    private const string WayOut = "wait for lower fees, or cancel the payment and order it anew";
+    // The sentence has no figures, or each new base fee would cost a commit.
+    private static readonly Refusal TooDear = new(
+        RefusalCode.ChainFee,
+        "it is approved, and blocks now demand more than its fee ceiling, its permit or the chain's MaxFeeRate leave room for: "
+            + "wait for lower fees, or cancel the payment and order it anew"
+    );
 
     public async Task<Refusal?> BeforeSigningAsync(SigningCandidate candidate, CancellationToken cancellationToken)
     {
         var approved = candidate.Version;
         if (!candidate.NeedsNonce || !await ((INonceAccount)onChain).IsBelowBaseFeeAsync(approved))
             return null;
-
-        var replacement = await onChain.ReplaceAsync(approved, cancels: false, approved.FeeCeiling, cancellationToken);
-        if (!replacement.Is(out var raised, out var refusal))
-            return refusal.Code == RefusalCode.ChainFee ? TooDear("its ceiling or the chain's MaxFeeRate allows") : refusal;
-        if (!(await accountTerms.ReadAsync(cancellationToken)).Is(out var terms, out refusal))
+        if (!(await accountTerms.ReadAsync(cancellationToken)).Is(out var terms, out var refusal))
             return refusal;
-        var reading = terms.Explain(onChain.SubjectOf(raised.Transaction), raised.Transaction).Value;
-        if (!terms.PermitsApprovers(reading, requests.ApproversOf(candidate.Approvals), time.GetUtcNow()))
-            return TooDear("its permit allows");
+
+        // The raised offer must keep all its permits: another one might ask for more approvals, a delay or a verdict.
+        var reading = terms.Explain(onChain.SubjectOf(approved.Transaction), approved.Transaction).Value;
+        var ceiling = terms.Widen(approved.MaxFee, approved.FeeCeiling, reading, withOwnCalls: false);
+        var replacement = await onChain.ReplaceAsync(approved, cancels: false, ceiling, cancellationToken);
+        if (!replacement.Is(out var raised, out refusal))
+            return refusal.Code == RefusalCode.ChainFee ? TooDear : refusal;
 
         candidate.Priced = approved with { Transaction = raised.Transaction, MaxFee = raised.MaxFee };
         return null;
     }
-
-    // The sentence has no figures, or each new base fee would cost a commit.
-    private static Refusal TooDear(string limit) =>
-        new(RefusalCode.ChainFee, $"it is approved, and blocks now demand a higher fee than {limit}: {WayOut}");
 }

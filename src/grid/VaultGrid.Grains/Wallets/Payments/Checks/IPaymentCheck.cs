@@ -8,6 +8,9 @@ internal interface IPaymentCheck
 {
     private static readonly Task<Refusal?> Passed = Task.FromResult<Refusal?>(null);
 
+    /// <summary>Runs before a new order gets a nonce or coins, if its caller is to sign it by an own call.</summary>
+    Task<Refusal?> BeforeOwnCallOrderAsync(OrderPayment order) => Passed;
+
     /// <summary>Runs before new orders are stored, and before they are refused with <paramref name="draftRefusal"/>.</summary>
     Task<Refusal?> BeforeOrderAsync(IEnumerable<OrderedTerms> orders, Refusal? draftRefusal) => Passed;
 

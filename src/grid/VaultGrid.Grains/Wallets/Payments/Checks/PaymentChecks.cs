@@ -3,6 +3,8 @@ namespace VaultGrid.Grains.Wallets;
 /// <summary>Runs an account's checks in the order of <see cref="PaymentCheckFactory"/>, and returns the first refusal.</summary>
 internal sealed class PaymentChecks(ImmutableArray<IPaymentCheck> checks) : IPaymentCheck
 {
+    public Task<Refusal?> BeforeOwnCallOrderAsync(OrderPayment order) => FirstRefusalAsync(check => check.BeforeOwnCallOrderAsync(order));
+
     public Task<Refusal?> BeforeOrderAsync(IEnumerable<OrderedTerms> orders, Refusal? draftRefusal) =>
         FirstRefusalAsync(check => check.BeforeOrderAsync(orders, draftRefusal));
 

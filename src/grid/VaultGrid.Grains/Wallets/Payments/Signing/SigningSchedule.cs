@@ -41,8 +41,12 @@ internal sealed class SigningSchedule
 
     public void ResumeRequest(RequestId request) => _parked.Remove(request);
 
-    public List<Payment> TakeDuePayments(IEnumerable<Payment> underWay, DateTimeOffset now)
+    public List<Payment> TakeDuePayments(IReadOnlyCollection<Payment> underWay, DateTimeOffset now)
     {
+        // Payments without a nonce are checked one at a time, so a poll takes only a few of them, also after a restart.
+        foreach (var payment in underWay.Where(payment => payment.Phase() is PaymentPhase.GivesWay))
+            _parked.TryAdd(IdOf(payment), default);
+
         var isParked = underWay.Where(payment => payment.Pending() is not null).ToLookup(IsParked);
         _parked = isParked[true].Select(IdOf).Distinct().ToDictionary(id => id, id => _parked[id]);
         var inTurn = isParked[true]

@@ -79,27 +79,37 @@ internal sealed record PaymentTerms(WalletAccount Account, WalletKey? Key, Addre
         string? caller,
         ImmutableArray<PolicyAdmin> approvers,
         DateTimeOffset now
-    ) => DecideAfterDelays(reading, caller, approvers, now) is RuleVerdict.Unscreened unscreened ? unscreened.Screeners : [];
-
-    /// <summary>True if these approvals satisfy a transaction's permits, which may still wait for delays, verdicts or totals.</summary>
-    public bool PermitsApprovers(SigningReading reading, ImmutableArray<PolicyAdmin> approvers, DateTimeOffset now) =>
-        Rules is null || DecideAfterDelays(reading, caller: null, approvers, now) is RuleVerdict.Admitted or RuleVerdict.Unscreened;
+    )
+    {
+        var claim = new RuleClaim
+        {
+            Caller = caller,
+            Approvers = approvers,
+            Now = now,
+            Since = _ => DateTimeOffset.UnixEpoch,
+        };
+        return
+            Judge(reading) is Judgement.Permitted permitted
+            && permitted.Settlement.Decide(claim, use => use.Amount <= use.Limit.Most) is RuleVerdict.Unscreened unscreened
+            ? unscreened.Screeners
+            : [];
+    }
 
     /// <summary>How many permits fit a transaction's effects; 0 without rules.</summary>
-    public int CountPermits(SigningReading reading) =>
+    public int CountPermits(SigningReading reading, bool withOwnCalls = true) =>
         Rules?.Judge(reading, Account.Address, Key!.Policy.Quorum) is Judgement.Permitted permitted
-            ? permitted.Settlement.Effects.Sum(effect => effect.Permits.Count())
+            ? permitted.Settlement.Effects.Sum(effect => effect.Permits.Count(permit => withOwnCalls || permit.Callers.IsEmpty))
             : 0;
 
     /// <summary>
     /// Raises a fee ceiling towards <paramref name="wanted"/>, as far as every permit of the payment allows that fee. A speed-up goes
     /// up to the ceiling, and beyond a permit's fee it wouldn't be signed at all.
     /// </summary>
-    public UInt256 Widen(UInt256 ceiling, UInt256 wanted, SigningReading reading)
+    public UInt256 Widen(UInt256 ceiling, UInt256 wanted, SigningReading reading, bool withOwnCalls = true)
     {
         for (var room = wanted.Minus(ceiling); !room.IsZero; room = room.Divide(2, out _))
         {
-            if (CountPermits(reading with { Fee = ceiling.Plus(room) }) == CountPermits(reading))
+            if (CountPermits(reading with { Fee = ceiling.Plus(room) }, withOwnCalls) == CountPermits(reading, withOwnCalls))
                 return ceiling.Plus(room);
         }
 
@@ -188,25 +198,5 @@ internal sealed record PaymentTerms(WalletAccount Account, WalletKey? Key, Addre
             ApprovedIn = request.Id,
             Expires = request.Expires,
         };
-    }
-
-    // Decides as if all delays were over, and nothing of any total were spent. Null where no permit fits.
-    private RuleVerdict? DecideAfterDelays(
-        SigningReading reading,
-        string? caller,
-        ImmutableArray<PolicyAdmin> approvers,
-        DateTimeOffset now
-    )
-    {
-        var claim = new RuleClaim
-        {
-            Caller = caller,
-            Approvers = approvers,
-            Now = now,
-            Since = _ => DateTimeOffset.UnixEpoch,
-        };
-        return Judge(reading) is Judgement.Permitted permitted
-            ? permitted.Settlement.Decide(claim, use => use.Amount <= use.Limit.Most)
-            : null;
     }
 }

@@ -42,7 +42,11 @@ internal sealed class TotalsPreview(IGrainFactory grains, KeyTotals totals, Time
     {
         if (terms is not { Key: { } key, Rules.HasTotals: true })
             return null;
-        return await CheckAsync(key, SettlementsOf(terms, [reading]), ClaimOf(caller: null, approvers, key.Policy), cancellationToken);
+        var claim = ClaimOf(caller: null, approvers, key.Policy);
+        var shortage = await CheckAsync(key, SettlementsOf(terms, [reading]), claim, cancellationToken);
+
+        // Without a total as its reason, the signers have room, and only the fullest count says otherwise. One holder may lie about that.
+        return shortage is { Reason.Total: not null } ? shortage : null;
     }
 
     private async Task<Refusal?> CheckAsync(
