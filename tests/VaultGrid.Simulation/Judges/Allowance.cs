@@ -34,11 +34,21 @@ internal sealed record Allowance(string Name, string Page, string Words)
         "Otherwise run `wallet cancel --give-up`"
     );
     public static readonly Allowance SignedBlocksOthers = new(nameof(SignedBlocksOthers), Payments, "a waiting payment can block later");
+    public static readonly Allowance ChainOfPayments = new(
+        nameof(ChainOfPayments),
+        "docs/build/chains.md",
+        "Give long chains a higher fee ceiling"
+    );
     public static readonly Allowance OperatorIsNeeded = new(nameof(OperatorIsNeeded), Recovery, "so the account waits");
     public static readonly Allowance LedgerIsLost = new(
         nameof(LedgerIsLost),
         Recovery,
         "misses forgotten transactions that are mined late"
+    );
+    public static readonly Allowance OlderPolicyRestored = new(
+        nameof(OlderPolicyRestored),
+        "docs/build/backend.md",
+        "restored under an older policy"
     );
     public static readonly Allowance SecondDepositId = new(nameof(SecondDepositId), Recovery, "credit the second only if their sum fits");
 

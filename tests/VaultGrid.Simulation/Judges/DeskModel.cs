@@ -59,9 +59,17 @@ internal sealed class DeskModel(Scene scene, Desk desk)
         if (MayBeTrue(Cause.Freeze, one, World.Now) || (one.Told == Cause.Keeper && MayLackKeeper))
             return true;
 
+        // Its child may be the one whose ceiling doesn't cover them both.
+        if (one.Told == Cause.Fees && OpenOfSameAccount(one).Any(other => other.SpeedUpRefusal == Cause.Fees))
+            return true;
+
         // The model only bounds these, so they count once the grid has named them. That word is judged when it is given.
         return one.Told is Cause.Total or Cause.Funds || one.SpeedUpRefusal is not null;
     }
+
+    /// <summary>True for a Bitcoin payment that may spend the change of payments which were priced before fees rose.</summary>
+    public bool MayPayForAncestors(Withdrawal one) =>
+        one.Account.Chain.IsBitcoin && OpenOfSameAccount(one).Any(other => other != one && other.MayBeUnderpriced);
 
     public static bool IsBeyondCeiling(Withdrawal one) =>
         one.Account.Chain.FeeLevel > RiseWithinCeiling * one.Account.Chain.FeeLevelsSince(one.Ordered).Min();
@@ -82,15 +90,27 @@ internal sealed class DeskModel(Scene scene, Desk desk)
             Cause.Rules => IsAboveEach(one) || (NeedsBook(one) && desk.Payees.MayLackInBook(one.Payee, since)),
             Cause.Total => one.Total?.MayBeShort(since) is true,
             Cause.Funds => MayLackFunds(one, since),
-            Cause.Fees => one.Account.Chain.FeeLevelsSince(since).Max() > one.Account.Chain.FeeLevelsSince(one.Ordered).Min(),
+            Cause.Fees => one.Account.Chain.FeeLevelsSince(since).Max() > one.Account.Chain.FeeLevelsSince(PricedAt(one, since)).Min(),
             Cause.Verdict => desk.IsScreened,
             Cause.ListedPayee => desk.IsScreened && one.Payee == Payees.Sanctioned,
             Cause.EarlierPayment or Cause.Gap => !one.Account.Chain.IsBitcoin,
             Cause.Expiry => World.Now - one.Ordered >= one.ShortestLife,
-            Cause.Cancellation => one.MayBeCancelled,
+            // A database that goes back may bring an earlier order of the id with it, which the backend's payer had cancelled.
+            Cause.Cancellation => one.MayBeCancelled || (one.IsOwnCall && desk.Estate.HasForgotten && Troubles.AnySince(since, Part.Grid)),
             Cause.NewPolicy => desk.Estate.Judge.Order.HasEndedRequests,
             _ => throw new UnreachableException($"The model lacks the cause {cause}."),
         };
+
+    // A Bitcoin payment may spend the change of any payment that is open, and miners then judge both by their joint fee rate.
+    private TimeSpan PricedAt(Withdrawal one, TimeSpan since) =>
+        Business
+            .Withdrawals.All.Where(other =>
+                other == one || (one.Account.Chain.IsBitcoin && other.Account == one.Account && !(other.Ended < since))
+            )
+            .Min(other => other.Ordered);
+
+    private IEnumerable<Withdrawal> OpenOfSameAccount(Withdrawal one) =>
+        Business.Withdrawals.All.Where(other => other.Account == one.Account && other.End is null);
 
     private bool IsAboveEach(Withdrawal one) => one.IsOwnCall && desk.Setup.Has(Feature.Each) && one.Amount > DeskRules.Each;
 

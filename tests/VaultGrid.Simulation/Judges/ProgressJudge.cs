@@ -72,12 +72,23 @@ internal sealed class ProgressJudge(Business business)
         if (BlockerOf(blocked) is not { HasBrokenPromise: false } blocker)
             return;
         World.Allow(Allowance.SignedBlocksOthers);
-        var account = await business.Desk.Grid.Wallet.GetAccountAsync(blocked.Account.Name, default);
-        var alarm = account.Is(out var status, out _) ? status.StandstillAlarm : null;
-        if (alarm is not null && blocker.IsNamedIn(alarm))
-            World.Reach(Mark.StandstillAlarm);
-        else
-            World.Break(Promise.StandstillRaisesAlarm, $"{Describe(blocked, blocker)}; the alarm is: {alarm ?? "none"}");
+
+        // What the backend knows of a blocker is some seconds old, and a blocker that has just moved has no alarm.
+        string? alarm = null;
+        for (var began = World.Now; World.Now - began < Standstill; await World.SleepAsync(5))
+        {
+            if (blocked.End is not null || BlockerOf(blocked) != blocker)
+                return;
+            var account = await business.Desk.Grid.Wallet.GetAccountAsync(blocked.Account.Name, default);
+            alarm = account.Is(out var status, out _) ? status.StandstillAlarm : null;
+            if (alarm is not null && blocker.IsNamedIn(alarm))
+            {
+                World.Reach(Mark.StandstillAlarm);
+                return;
+            }
+        }
+
+        Blame(blocker, Promise.StandstillRaisesAlarm, $"{Describe(blocked, blocker)}; the alarm is: {alarm ?? "none"}");
     }
 
     private void Blame(Withdrawal one, Promise promise, string how)

@@ -11,6 +11,9 @@ internal sealed class OrderJudge(World world)
 
     public bool HasEndedRequests { get; private set; }
 
+    /// <summary>The policies that an enclave has had in force, and so any client may have pinned.</summary>
+    public HashSet<Hash256> PinnablePolicies { get; } = [];
+
     /// <summary>The node that alone has the key's newest policy, if one does.</summary>
     public NodeId? OnlyNodeWithNewestPolicy =>
         _keys.GroupBy(node => node.Value?.Policies.Current.Number).MaxBy(same => same.Key)?.ToList() is [var only] ? only.Key : null;
@@ -30,6 +33,8 @@ internal sealed class OrderJudge(World world)
         if (state.Phase != EnclavePhase.Member)
             return;
         var key = _keys[state.Node] = state.Keys.All.FirstOrDefault();
+        if (key is not null)
+            PinnablePolicies.Add(key.Policies.CurrentHash);
         if (key is { Policies.Current.Number: > 1 } && !_executed.Contains(key.Policies.CurrentHash))
             world.Break(Promise.NoRejectedPolicy, $"node {state.Node} has a policy in force that nobody had executed");
     }

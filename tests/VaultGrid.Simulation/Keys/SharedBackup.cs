@@ -64,6 +64,11 @@ internal sealed record SharedBackup(KeyVersion Version, KeyEvidence Evidence, IR
         await admins.EnactAsync(site, request, (document with { Shares = shares.ConvertAll(Opened) }).ToBytes());
         foreach (var (file, node) in dealers)
             estate.World.Trace.Tell($"node {node} has dealt share {Read(file).Share} of version {Version.Number} from the backup");
+        if (!estate.Judge.Order.PinnablePolicies.IsSubsetOf(document.Evidence.ReadPolicies().Select(policy => policy.Hash())))
+        {
+            estate.World.Allow(Allowance.OlderPolicyRestored);
+            estate.PinResets++;
+        }
 
         DealtBackup Opened(DealtBackup share)
         {

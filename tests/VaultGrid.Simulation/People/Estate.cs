@@ -46,8 +46,8 @@ internal sealed class Estate
     /// <summary>The device key that the operator has last certified for each node.</summary>
     public Dictionary<NodeId, Hash256> Devices { get; } = [];
 
-    /// <summary>How often a cluster has begun with no member left. Clients then need new pins.</summary>
-    public int Foundings { get; set; }
+    /// <summary>How often clients have needed new pins: after a cluster began with no member left, or a restore lost a policy.</summary>
+    public int PinResets { get; set; }
 
     /// <summary>How many machines have taken a lost one's place.</summary>
     public int Replaced { get; set; }

@@ -90,7 +90,7 @@ internal sealed class NodeReplacing(Estate estate, Site site)
         if (_written?.Next.Hash() != next.Hash())
         {
             _written = (Admins.Across(Admins.Papers.ChangeMembership(next, inForce?.Hash()), Nodes), next);
-            estate.Foundings += isFounding ? 1 : 0;
+            estate.PinResets += isFounding ? 1 : 0;
         }
 
         await Admins.EnactAsync(site, _written!.Value.Request, next.ToUtf8());

@@ -9,7 +9,7 @@ namespace VaultGrid.Simulation;
 /// <summary>What a custody desk has set up: chains, accounts, pins, and the certificates of its programs.</summary>
 internal sealed class Desk : IDisposable
 {
-    private (int Foundings, GridVerifier Verifier)? _pinned;
+    private (int PinResets, GridVerifier Verifier)? _pinned;
 
     public Desk(Estate estate)
     {
@@ -80,8 +80,8 @@ internal sealed class Desk : IDisposable
     {
         get
         {
-            if (_pinned?.Foundings != Estate.Foundings)
-                _pinned = (Estate.Foundings, Estate.NewVerifier(Grid));
+            if (_pinned?.PinResets != Estate.PinResets)
+                _pinned = (Estate.PinResets, Estate.NewVerifier(Grid));
             return _pinned!.Value.Verifier;
         }
     }

@@ -20,6 +20,11 @@ internal sealed class Replacements(Desk desk, DeskModel model, Signatures signat
         Cause[] limits = [Cause.Rules, Cause.Total, Cause.Funds];
         var isLimited = refusal is not null && limits.Contains(Causes.Of(refusal));
         one.SpeedUpRefusal = isLimited && limits.Any(limit => model.MayBeTrue(limit, one, asked)) ? Causes.Of(refusal!) : null;
+        if (refusal?.Code == RefusalCode.ChainFee && model.MayPayForAncestors(one))
+        {
+            World.Allow(Allowance.ChainOfPayments);
+            one.SpeedUpRefusal = Cause.Fees;
+        }
     }
 
     public async Task CancelAsync(Withdrawal one)
