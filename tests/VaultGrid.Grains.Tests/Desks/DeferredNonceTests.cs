@@ -120,6 +120,35 @@ public sealed class DeferredNonceTests : PayingDeskTests
     }
 
     [Fact]
+    public async Task Filler_is_ordered_again_at_once_when_the_order_that_took_its_nonce_is_refused()
+    {
+        await OpenPayingDeskAsync("evm+each+slow-polls");
+        await AskAsync("cancelled", givesWay: false);
+        await ApproveAsync(await AskAsync("behind", "2", givesWay: false, fillsGaps: false));
+        await Wallet.CancelAsync(Hot, "cancelled", new(), Cancellation).OrSetback();
+        await World.SleepAsync(20);
+        var displaced = (await GetAsync("behind")).BlockedBy!.Payment;
+
+        Assert.StartsWith("policy.rules", await PayByOwnCallAsync("above-each", "2").WhyNot(), StringComparison.Ordinal);
+
+        await World.SleepAsync(20);
+        var filler = (await GetAsync("behind")).BlockedBy!.Payment;
+        Assert.True(filler is not null && filler != displaced, $"the filler is '{filler}'");
+    }
+
+    [Theory, InlineData(false), InlineData(true)]
+    public async Task One_holder_that_states_a_full_total_holds_no_payment_up(bool claimsThatAllSign)
+    {
+        await OpenPayingDeskAsync("evm+quorum-total+slow-polls");
+        var liar = Desk.Estate.Enclaves[0];
+        liar.ForgeCount = answer => CountForger.Fill(liar, answer, signers: claimsThatAllSign ? (byte)Desk.Setup.Holders : null);
+
+        await ApproveAsync(await AskAsync("large"));
+
+        await UntilAsync("large", Final);
+    }
+
+    [Fact]
     public async Task Screened_account_fills_a_gap_that_opens_long_after_its_last_order()
     {
         await OpenPayingDeskAsync("evm+screening+slow-polls");

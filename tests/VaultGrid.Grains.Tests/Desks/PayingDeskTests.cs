@@ -28,9 +28,9 @@ public abstract class PayingDeskTests : SimulatedDeskTests
     }
 
     /// <summary>Orders a payment that administrators must approve. It gives way unless told otherwise.</summary>
-    private protected async Task<PaymentStatus> AskAsync(string id, string amount = "1", bool givesWay = true)
+    private protected async Task<PaymentStatus> AskAsync(string id, string amount = "1", bool givesWay = true, bool fillsGaps = true)
     {
-        var order = OrderOf(id, amount) with { GivesWay = givesWay, FillGaps = true };
+        var order = OrderOf(id, amount) with { GivesWay = givesWay, FillGaps = fillsGaps };
         var ordered = await new OrderVerifier(Desk.Grid, Desk.Verifier).SendAsync(Hot, order, Cancellation).OrSetback();
         Assert.Equal(givesWay, ordered.Status.Nonce is null);
         return ordered.Status;
@@ -42,10 +42,10 @@ public abstract class PayingDeskTests : SimulatedDeskTests
     private protected Task<OwnCallPayer> PayerAsync() =>
         OwnCallPayer.OpenAsync(Desk.Grid, Desk.Backend, Hot, Desk.Verifier, Cancellation).OrSetback();
 
-    private protected async Task<PaymentStatus> PayByOwnCallAsync(string id)
+    private protected async Task<PaymentStatus> PayByOwnCallAsync(string id, string amount = "0.1")
     {
         var payer = await PayerAsync();
-        return await payer.PayAsync(OrderOf(id, "0.1"), Cancellation).OrSetback();
+        return await payer.PayAsync(OrderOf(id, amount), Cancellation).OrSetback();
     }
 
     private protected Task<PaymentStatus> GetAsync(string id) => Wallet.GetPaymentAsync(Hot, id, Cancellation).OrSetback();

@@ -21,6 +21,27 @@ internal sealed class CountForger(World world, Dice dice)
         }
     }
 
+    /// <summary>A holder's answer, changed to say that all totals are used up, and perhaps that more holders sign together.</summary>
+    public static ReadOnlyMemory<byte> Fill(SimulatedEnclave liar, ReadOnlyMemory<byte> answer, byte? signers)
+    {
+        var reader = new WireReader(answer.Span);
+        var said = Read(SignedStatement.Read(ref reader));
+        var full = said.Totals.Select(count =>
+            count with
+            {
+                Tally = Enclave.Contracts.Tally.Empty.Add(default, Fading.Of(count.Most, said.Time + count.Period)),
+            }
+        );
+        return ToAnswer(liar.Sign((said with { Totals = [.. full], Signers = signers ?? said.Signers }).ToBytes()));
+    }
+
+    private static ReadOnlyMemory<byte> ToAnswer(SignedStatement signed)
+    {
+        var writer = new WireWriter();
+        SignedStatement.Write(writer, signed);
+        return writer.ToArray();
+    }
+
     private static CountStatement Read(SignedStatement signed) => CountStatement.Parse(signed.Statement.Span).Value;
 
     private ReadOnlyMemory<byte> Twist(SimulatedEnclave holder, bool lies, ReadOnlyMemory<byte> answer)
@@ -34,9 +55,6 @@ internal sealed class CountForger(World world, Dice dice)
             signed = holder.Sign((Read(dice.Of(_said.Values.ToList())[^1]) with { Node = holder.Node }).ToBytes());
         _said.TryAdd(holder.Node, []);
         _said[holder.Node].Add(signed);
-
-        var writer = new WireWriter();
-        SignedStatement.Write(writer, dice.OneIn(4) ? dice.Of(_said[holder.Node]) : signed);
-        return writer.ToArray();
+        return ToAnswer(dice.OneIn(4) ? dice.Of(_said[holder.Node]) : signed);
     }
 }

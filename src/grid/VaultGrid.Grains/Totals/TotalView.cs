@@ -53,7 +53,8 @@ internal sealed class TotalView
                 .Order(),
         ];
 
-    private int Signers => _stated.All[0].Said.Signers;
+    /// <summary>How many holders sign together.</summary>
+    public int Signers => _stated.All[0].Said.Signers;
 
     /// <summary>The totals of these rules that any holder has stated.</summary>
     public static IEnumerable<TotalView> Of(Hash256 key, PolicyRules rules, StatedCounts stated) =>

@@ -24,7 +24,7 @@ internal sealed class NonceGapFiller(
     // A caller normally signs within milliseconds, and within seconds under overload or while a signing node is down.
     private static readonly TimeSpan CallerTimeout = TimeSpan.FromSeconds(20);
 
-    private (ulong Nonce, DateTimeOffset At, Hash256? Policy, Refusal? Refusal)? _lastRequest;
+    private (ulong Nonce, DateTimeOffset At, Hash256? Policy, long Displaced, Refusal? Refusal)? _lastRequest;
     private (ulong Nonce, int Count) _permitAttempts;
 
     public bool IsBackingOff =>
@@ -41,7 +41,9 @@ internal sealed class NonceGapFiller(
 
     private bool BelongsToThisAccount(Payment payment) => payment.Account == state.Account.Name;
 
-    private bool IsBackingOffForNonce(ulong nonce) => IsBackingOff && _lastRequest?.Nonce == nonce;
+    // A filler that made way for a payment hasn't failed, and is needed again at once if that payment was refused.
+    private bool IsBackingOffForNonce(ulong nonce) =>
+        IsBackingOff && _lastRequest?.Nonce == nonce && _lastRequest?.Displaced == nonces.DisplacedFillers;
 
     private IEnumerable<Payment> PaymentsQueuedBehind(ulong nonce) => state.Open.Where(payment => payment.IsBehind(nonce));
 
@@ -150,7 +152,7 @@ internal sealed class NonceGapFiller(
         var prepared = await writer.PrepareAsync(order, permit: null, cancellationToken);
         var policy = accountTerms.LastPolicyHash;
         var added = await AddFillerAsync(order.Id, nonce, prepared);
-        _lastRequest = added.Refusal?.Code.IsRetriable() is true ? null : (nonce, now, policy, added.Refusal);
+        _lastRequest = added.Refusal?.Code.IsRetriable() is true ? null : (nonce, now, policy, nonces.DisplacedFillers, added.Refusal);
         if (!added.Is(out var filler, out _))
             return null;
         return await pipeline.SignAndSendAsync(filler, skipsBackoff: false, cancellationToken);

@@ -27,8 +27,12 @@ internal static class StandstillText
             return "which a freeze holds up: have the quorum lift the freeze";
         if (reason?.Kind == ReasonKind.InsufficientFunds)
             return $"which the balance can't cover: send {blocker.Coin.Symbol} to {account.Address}";
-        if (AwaitsApprovers(blocker))
+        if (reason?.Kind == ReasonKind.ApprovalsMissing)
             return $"which waits for approvals: approve or reject request {blocker.AwaitedRequest()}";
+
+        // Its signer may have broadcast it, and a backend refunds a cancelled payment.
+        if (blocker.NeedsCaller())
+            return $"which waits for its caller: submit its signature, or if nobody has signed it, run 'vaultgrid wallet cancel {payment}'";
 
         // Cancelling abandons a payment that may be signed, and a gap filler would only be ordered again.
         if (blocker is { Order: not null, Versions: [{ Hash: null, MayBeSigned: false }] })
@@ -41,17 +45,6 @@ internal static class StandstillText
         return $"which no block takes: run 'vaultgrid wallet speed-up {payment}{(isOwnCall ? " --by-quorum" : "")}', "
             + "with a higher --fee-ceiling if the command asks for one";
     }
-
-    // Each broadcast of the earlier transaction overwrites a replacement's reason.
-    private static bool AwaitsApprovers(Payment payment) =>
-        payment.Pending() is { RequestId: not null } pending
-        && (
-            payment.Reason?.Kind == ReasonKind.ApprovalsMissing
-            || (pending.ApprovedIn is null && payment.CanBeSent() && IsOfBroadcast(payment.Reason))
-        );
-
-    private static bool IsOfBroadcast(RefusalReason? reason) =>
-        reason?.Kind is null or ReasonKind.Underpriced or ReasonKind.BroadcastFailed;
 
     private static bool NeedsHigherFee(Payment payment) =>
         payment.CanBeSent()

@@ -22,6 +22,9 @@ internal sealed class NonceAllocator(IChainAccount onChain, AccountState state, 
     /// <summary>Serialises the drafting of batches and Bitcoin payments, since each depends on what earlier drafts reserved.</summary>
     public GrainLock DraftLock { get; } = new();
 
+    /// <summary>How often a payment has taken the nonce of an unsigned gap filler.</summary>
+    public long DisplacedFillers { get; private set; }
+
     // Read under the lock: since the command began, the account may have been reloaded from a database that lost assigned nonces.
     private bool IsCaughtUp => state.Replica.IsCaughtUp;
 
@@ -173,8 +176,11 @@ internal sealed class NonceAllocator(IChainAccount onChain, AccountState state, 
         state.Open.FirstOrDefault(payment => payment is { Order: null, State: PaymentState.AwaitsSignature });
 
     // A real payment closes a nonce gap as well as a zero-value filler does, and saves the filler's fee.
-    private Task<Payment> DropGapFillerAsync(Payment filler, string successor, CancellationToken cancellationToken) =>
-        dropper.DropPendingAsync(filler, $"payment {successor} takes its nonce", cancellationToken);
+    private Task<Payment> DropGapFillerAsync(Payment filler, string successor, CancellationToken cancellationToken)
+    {
+        DisplacedFillers++;
+        return dropper.DropPendingAsync(filler, $"payment {successor} takes its nonce", cancellationToken);
+    }
 
     private Refusal TooManyPaymentsRefusal() =>
         TooManyPaymentsRefusal(

@@ -172,33 +172,11 @@ internal static class PaymentDecisions
             _ => payment.Without(version, why),
         };
 
-    /// <summary>The nodes have answered to a transaction, or have not.</summary>
+    /// <summary>The nodes have answered to a transaction, or have not. An unsigned replacement goes on saying what it waits for.</summary>
     public static Payment AfterSending(this Payment payment, PaymentVersion sent, SendAnswer answer)
     {
-        if (payment.State == PaymentState.Included || payment.LastSigned()?.Hash != sent.Hash)
-            return payment;
-        if (answer.IsAccepted)
-            return payment.State == PaymentState.AwaitsNode ? payment with { State = PaymentState.Sent, Detail = null } : payment;
-        if (payment.State == PaymentState.Unknown)
-            return payment;
-        return answer.Verdict switch
-        {
-            // An answer, not a failure: most likely this very transaction is in a block.
-            SendVerdict.Spent => payment.State == PaymentState.Sent ? payment : payment with { State = PaymentState.Sent, Detail = null },
-            SendVerdict.Unknown => payment.State == PaymentState.Sent
-                ? payment
-                : payment with
-                {
-                    Detail = $"no blockchain node answers that it has it; the same transaction is sent again ({answer.Detail})",
-                    Reason = ReasonKind.BroadcastFailed,
-                },
-            _ => payment with
-            {
-                State = PaymentState.AwaitsNode,
-                Detail = $"the blockchain nodes don't take it now, and it is sent again: {answer.Detail}",
-                Reason = ReasonOf(answer.Verdict),
-            },
-        };
+        var answered = payment.WithSendAnswer(sent, answer);
+        return payment.Phase() is PaymentPhase.AwaitsReplacement ? payment with { State = answered.State } : answered;
     }
 
     /// <summary>The chain has been asked about it.</summary>
@@ -279,6 +257,34 @@ internal static class PaymentDecisions
             IsAbandoned = carrier.IsAbandoned,
             Changed = carrier.Changed,
         };
+
+    private static Payment WithSendAnswer(this Payment payment, PaymentVersion sent, SendAnswer answer)
+    {
+        if (payment.State == PaymentState.Included || payment.LastSigned()?.Hash != sent.Hash)
+            return payment;
+        if (answer.IsAccepted)
+            return payment.State == PaymentState.AwaitsNode ? payment with { State = PaymentState.Sent, Detail = null } : payment;
+        if (payment.State == PaymentState.Unknown)
+            return payment;
+        return answer.Verdict switch
+        {
+            // An answer, not a failure: most likely this very transaction is in a block.
+            SendVerdict.Spent => payment.State == PaymentState.Sent ? payment : payment with { State = PaymentState.Sent, Detail = null },
+            SendVerdict.Unknown => payment.State == PaymentState.Sent
+                ? payment
+                : payment with
+                {
+                    Detail = $"no blockchain node answers that it has it; the same transaction is sent again ({answer.Detail})",
+                    Reason = ReasonKind.BroadcastFailed,
+                },
+            _ => payment with
+            {
+                State = PaymentState.AwaitsNode,
+                Detail = $"the blockchain nodes don't take it now, and it is sent again: {answer.Detail}",
+                Reason = ReasonOf(answer.Verdict),
+            },
+        };
+    }
 
     private static ReasonKind ReasonOf(SendVerdict verdict) =>
         verdict switch

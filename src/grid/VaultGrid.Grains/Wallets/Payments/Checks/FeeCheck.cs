@@ -23,7 +23,7 @@ internal sealed class FeeCheck(IChainAccount onChain, AccountPolicyReader accoun
 
         // The raised offer must keep all its permits: another one might ask for more approvals, a delay or a verdict.
         var reading = terms.Explain(onChain.SubjectOf(approved.Transaction), approved.Transaction).Value;
-        var ceiling = terms.Widen(approved.MaxFee, approved.FeeCeiling, reading, withOwnCalls: false);
+        var ceiling = terms.HighestApprovedFee(reading, approved.FeeCeiling);
         var replacement = await onChain.ReplaceAsync(approved, cancels: false, ceiling, cancellationToken);
         if (!replacement.Is(out var raised, out refusal))
             return refusal.Code == RefusalCode.ChainFee ? TooDear : refusal;

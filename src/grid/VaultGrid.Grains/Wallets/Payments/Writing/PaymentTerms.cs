@@ -105,15 +105,25 @@ internal sealed record PaymentTerms(WalletAccount Account, WalletKey? Key, Addre
     /// Raises a fee ceiling towards <paramref name="wanted"/>, as far as every permit of the payment allows that fee. A speed-up goes
     /// up to the ceiling, and beyond a permit's fee it wouldn't be signed at all.
     /// </summary>
-    public UInt256 Widen(UInt256 ceiling, UInt256 wanted, SigningReading reading, bool withOwnCalls = true)
+    public UInt256 Widen(UInt256 ceiling, UInt256 wanted, SigningReading reading)
     {
         for (var room = wanted.Minus(ceiling); !room.IsZero; room = room.Divide(2, out _))
         {
-            if (CountPermits(reading with { Fee = ceiling.Plus(room) }, withOwnCalls) == CountPermits(reading, withOwnCalls))
+            if (CountPermits(reading with { Fee = ceiling.Plus(room) }) == CountPermits(reading))
                 return ceiling.Plus(room);
         }
 
         return ceiling;
+    }
+
+    /// <summary>The highest fee up to <paramref name="ceiling"/> with which a transaction keeps all its permits for approvers.</summary>
+    public UInt256 HighestApprovedFee(SigningReading reading, UInt256 ceiling)
+    {
+        var permits = CountPermits(reading, withOwnCalls: false);
+        var (fitting, tooHigh) = (reading.Fee, ceiling.Plus(1));
+        for (var fee = ceiling; fee > fitting; fee = fitting.Plus(tooHigh.Minus(fitting).Divide(2, out _)))
+            (fitting, tooHigh) = CountPermits(reading with { Fee = fee }, withOwnCalls: false) == permits ? (fee, tooHigh) : (fitting, fee);
+        return fitting;
     }
 
     /// <summary>Gives a transaction a signing request of its own.</summary>

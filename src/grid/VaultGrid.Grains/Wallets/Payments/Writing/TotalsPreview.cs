@@ -9,6 +9,8 @@ namespace VaultGrid.Grains.Wallets;
 /// <summary>Tries transactions against what is left of the key's totals, without having any signed or counted.</summary>
 internal sealed class TotalsPreview(IGrainFactory grains, KeyTotals totals, TimeProvider time)
 {
+    private static readonly TimeSpan ClockTolerance = TimeSpan.FromMinutes(5);
+
     /// <summary>The enclaves' refusal, where a total is short and nothing else is lacking.</summary>
     /// <param name="terms">The account's terms.</param>
     /// <param name="readings">The transactions, in order.</param>
@@ -43,10 +45,7 @@ internal sealed class TotalsPreview(IGrainFactory grains, KeyTotals totals, Time
         if (terms is not { Key: { } key, Rules.HasTotals: true })
             return null;
         var claim = ClaimOf(caller: null, approvers, key.Policy);
-        var shortage = await CheckAsync(key, SettlementsOf(terms, [reading]), claim, cancellationToken);
-
-        // Without a total as its reason, the signers have room, and only the fullest count says otherwise. One holder may lie about that.
-        return shortage is { Reason.Total: not null } ? shortage : null;
+        return await CheckAsync(key, SettlementsOf(terms, [reading]), claim, cancellationToken);
     }
 
     private async Task<Refusal?> CheckAsync(
@@ -60,9 +59,14 @@ internal sealed class TotalsPreview(IGrainFactory grains, KeyTotals totals, Time
             return null;
 
         var views = await totals.ReadAsync(key.Key, key.Policy.Rules!, await NodesAsync(key, cancellationToken), cancellationToken);
+        views.RemoveAll(view => !IsPlausible(view, key));
         var refusal = new Refusal(RefusalCode.PolicyRules, $"the rules of '{key.Policy.KeyId}' do not permit this now");
         return FirstShort(settlements, claim, views) is { } need ? TotalText.Explain(refusal, [need]) : null;
     }
+
+    // A view takes its time and its number of signers from a single holder, who must not stop payments by lying about them.
+    private bool IsPlausible(TotalView view, WalletKey key) =>
+        (key.Version is not { } shared || view.Signers == shared.Faulty + 1) && (view.Now - time.GetUtcNow()).Duration() <= ClockTolerance;
 
     private static List<RuleSettlement> SettlementsOf(PaymentTerms terms, IEnumerable<SigningReading> readings) =>
         [.. readings.Select(terms.Judge).OfType<Judgement.Permitted>().Select(permitted => permitted.Settlement)];
@@ -90,7 +94,11 @@ internal sealed class TotalsPreview(IGrainFactory grains, KeyTotals totals, Time
         bool HasRoom(LimitUse use)
         {
             var sum = taken.GetValueOrDefault(use.Limit).Plus(use.Amount);
-            if (!known.TryGetValue(use.Limit, out var total) || (use.Amount <= total.Available && sum <= total.Left))
+            if (!known.TryGetValue(use.Limit, out var total))
+                return true;
+
+            // What is left is the fullest holder's word, so it counts only for a batch's later payouts, which no holder has judged yet.
+            if (use.Amount <= total.Available && (sum == use.Amount || sum <= total.Left))
                 return true;
             lacking = (total.View, sum);
             return false;
