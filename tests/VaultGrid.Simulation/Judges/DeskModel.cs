@@ -67,9 +67,13 @@ internal sealed class DeskModel(Scene scene, Desk desk)
         return one.Told is Cause.Total or Cause.Funds || one.SpeedUpRefusal is not null;
     }
 
-    /// <summary>True for a Bitcoin payment that may spend the change of payments which were priced before fees rose.</summary>
+    /// <summary>True for a Bitcoin payment that spends the change of an open payment, and so must pay that one's fee too.</summary>
     public bool MayPayForAncestors(Withdrawal one) =>
-        one.Account.Chain.IsBitcoin && OpenOfSameAccount(one).Any(other => other != one && other.MayBeUnderpriced);
+        OpenOfSameAccount(one)
+            .Any(parent =>
+                parent.Status?.Hash is { } hash
+                && one.SentPlaces.Exists(coins => coins.Any(coin => coin.Contains(hash, StringComparison.Ordinal)))
+            );
 
     public static bool IsBeyondCeiling(Withdrawal one) =>
         one.Account.Chain.FeeLevel > RiseWithinCeiling * one.Account.Chain.FeeLevelsSince(one.Ordered).Min();
@@ -96,7 +100,12 @@ internal sealed class DeskModel(Scene scene, Desk desk)
             Cause.EarlierPayment or Cause.Gap => !one.Account.Chain.IsBitcoin,
             Cause.Expiry => World.Now - one.Ordered >= one.ShortestLife,
             // A database that goes back may bring an earlier order of the id with it, which the backend's payer had cancelled.
-            Cause.Cancellation => one.MayBeCancelled || (one.IsOwnCall && desk.Estate.HasForgotten && Troubles.AnySince(since, Part.Grid)),
+            Cause.Cancellation => one.MayBeCancelled
+                || (
+                    one is { IsOwnCall: true, Status: null or { IdIsFree: true } }
+                    && desk.Estate.HasForgotten
+                    && Troubles.AnySince(since, Part.Grid)
+                ),
             Cause.NewPolicy => desk.Estate.Judge.Order.HasEndedRequests,
             _ => throw new UnreachableException($"The model lacks the cause {cause}."),
         };

@@ -64,7 +64,8 @@ internal sealed record SharedBackup(KeyVersion Version, KeyEvidence Evidence, IR
         await admins.EnactAsync(site, request, (document with { Shares = shares.ConvertAll(Opened) }).ToBytes());
         foreach (var (file, node) in dealers)
             estate.World.Trace.Tell($"node {node} has dealt share {Read(file).Share} of version {Version.Number} from the backup");
-        if (!estate.Judge.Order.PinnablePolicies.IsSubsetOf(document.Evidence.ReadPolicies().Select(policy => policy.Hash())))
+        var restored = document.Evidence.ReadPolicies().Select(policy => policy.Hash()).ToHashSet();
+        if (estate.Judge.Order.PinnablePolicies.RemoveWhere(policy => !restored.Contains(policy)) > 0)
         {
             estate.World.Allow(Allowance.OlderPolicyRestored);
             estate.PinResets++;
