@@ -87,9 +87,7 @@ public sealed class DeferredNonceTests : PayingDeskTests
 
         await ApproveAsync(large);
 
-        await World.SleepAsync(20);
-        var waiting = await GetAsync("large");
-        Assert.Equal((null, ReasonKind.InsufficientFunds), (waiting.Nonce, waiting.Reason?.Kind));
+        await AssertOvertakenAsync("large", ReasonKind.InsufficientFunds);
         Desk.Hot.Fund(World.Now);
         await UntilAsync("large", Final);
     }

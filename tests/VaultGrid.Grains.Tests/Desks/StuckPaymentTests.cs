@@ -114,6 +114,8 @@ public sealed class StuckPaymentTests : PayingDeskTests
         var faster = await Wallet.SpeedUpAsync(Hot, "stuck", order, Cancellation).OrSetback();
 
         Assert.True(faster.Transactions is [_, { Cancels: false, Hash: null }]);
+        await World.SleepAsync(60);
+        Assert.Equal(ReasonKind.CallerSignature, (await GetAsync("stuck")).Reason?.Kind);
         var late = new SignedPayment(cancellation.Unsigned!.Value) { Declined = true };
         Assert.Equal(2, (await Wallet.SubmitSignedAsync(Hot, "stuck", late, Cancellation).OrSetback()).Transactions.Count);
         await (await PayerAsync()).SignAsync(faster, Cancellation).OrSetback();

@@ -202,9 +202,12 @@ public sealed record Payment
         if (Detail is null && Hindrance is null)
             return ReasonKind.InProgress;
 
-        // A passing hindrance must not hide that a person has to act.
+        // A passing hindrance must not hide that a person has to act, or that the caller has a replacement to sign.
         var reason = Reason ?? ErrorMessageParser.ParseWaitReason(Detail);
-        if (reason is { Remedy: Remedies.Person or Remedies.Nothing })
+        if (
+            reason is { Remedy: Remedies.Person or Remedies.Nothing }
+            || (reason?.Kind == ReasonKind.CallerSignature && Versions.Length > 1)
+        )
             return reason;
         return HindranceReason ?? ErrorMessageParser.ParseWaitReason(Hindrance) ?? reason;
     }

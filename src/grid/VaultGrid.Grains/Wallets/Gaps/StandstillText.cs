@@ -10,7 +10,7 @@ internal static class StandstillText
     {
         var stands = $"'{account.Name}' stands still at nonce {nonce}";
         if (blocker is null)
-            return $"{stands}, which no payment has: order any payment, which takes that nonce";
+            return $"{stands}, which no filler could take: order a payment with --keep-place, which takes that nonce";
 
         // Whoever sees this account may lack the right to see the other.
         if (blocker.Account != account.Name)
@@ -42,7 +42,8 @@ internal static class StandstillText
 
         // Whoever reads the alarm need not be the client whose own call signed the payment.
         var isOwnCall = account.Key is not null && blocker.Versions.All(version => version.RequestId is null);
-        return $"which no block takes: run 'vaultgrid wallet speed-up {payment}{(isOwnCall ? " --by-quorum" : "")}', "
+        var subject = blocker.LastSigned()!.Cancels ? "whose cancellation" : "which";
+        return $"{subject} no block takes: run 'vaultgrid wallet speed-up {payment}{(isOwnCall ? " --by-quorum" : "")}', "
             + "with a higher --fee-ceiling if the command asks for one";
     }
 
