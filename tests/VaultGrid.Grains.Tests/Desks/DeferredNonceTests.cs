@@ -87,7 +87,9 @@ public sealed class DeferredNonceTests : PayingDeskTests
 
         await ApproveAsync(large);
 
-        await AssertOvertakenAsync("large", ReasonKind.InsufficientFunds);
+        await World.SleepAsync(20);
+        var waiting = await GetAsync("large");
+        Assert.Equal((null, ReasonKind.InsufficientFunds), (waiting.Nonce, waiting.Reason?.Kind));
         Desk.Hot.Fund(World.Now);
         await UntilAsync("large", Final);
     }
@@ -118,20 +120,24 @@ public sealed class DeferredNonceTests : PayingDeskTests
     }
 
     [Fact]
-    public async Task Filler_is_ordered_again_at_once_when_the_order_that_took_its_nonce_is_refused()
+    public async Task Filler_is_ordered_again_three_times_when_orders_take_its_nonce_and_are_refused()
     {
         await OpenPayingDeskAsync("evm+each+slow-polls");
         await AskAsync("cancelled", givesWay: false);
         await ApproveAsync(await AskAsync("behind", "2", givesWay: false, fillsGaps: false));
         await Wallet.CancelAsync(Hot, "cancelled", new(), Cancellation).OrSetback();
         await World.SleepAsync(20);
-        var displaced = (await GetAsync("behind")).BlockedBy!.Payment;
+        var fillers = new List<string?> { (await GetAsync("behind")).BlockedBy!.Payment };
 
-        Assert.StartsWith("policy.rules", await PayByOwnCallAsync("above-each", "2").WhyNot(), StringComparison.Ordinal);
+        for (var round = 0; round < 4; round++)
+        {
+            Assert.StartsWith("policy.rules", await PayByOwnCallAsync("above-each", "2").WhyNot(), StringComparison.Ordinal);
+            await World.SleepAsync(20);
+            fillers.Add((await GetAsync("behind")).BlockedBy!.Payment);
+        }
 
-        await World.SleepAsync(20);
-        var filler = (await GetAsync("behind")).BlockedBy!.Payment;
-        Assert.True(filler is not null && filler != displaced, $"the filler is '{filler}'");
+        Assert.Equal(4, fillers[..4].OfType<string>().Distinct().Count());
+        Assert.Null(fillers[4]);
     }
 
     [Theory, InlineData(false), InlineData(true)]

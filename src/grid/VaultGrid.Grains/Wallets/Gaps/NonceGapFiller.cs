@@ -18,13 +18,17 @@ internal sealed class NonceGapFiller(
     // Limits the attempts to fill a nonce gap under a later payment's approvals, which enclaves may refuse, such as after a revocation.
     private const int MaxPermitAttempts = 3;
 
+    // A filler that made way for an order hasn't failed, and is asked for again at once if that order is refused. Only so often for each
+    // nonce, or a backend that repeats a refused order would flood approvers with requests.
+    private const int MaxQuickRepeats = 3;
+
     // The pause before approvers are asked again for a nonce gap filler that failed or was cancelled. A new policy ends the pause.
     private static readonly TimeSpan Backoff = TimeSpan.FromMinutes(10);
 
     // A caller normally signs within milliseconds, and within seconds under overload or while a signing node is down.
     private static readonly TimeSpan CallerTimeout = TimeSpan.FromSeconds(20);
 
-    private (ulong Nonce, DateTimeOffset At, Hash256? Policy, long Displaced, Refusal? Refusal)? _lastRequest;
+    private FillerRequest? _lastRequest;
     private (ulong Nonce, int Count) _permitAttempts;
 
     public bool IsBackingOff =>
@@ -41,9 +45,10 @@ internal sealed class NonceGapFiller(
 
     private bool BelongsToThisAccount(Payment payment) => payment.Account == state.Account.Name;
 
-    // A filler that made way for a payment hasn't failed, and is needed again at once if that payment was refused.
     private bool IsBackingOffForNonce(ulong nonce) =>
-        IsBackingOff && _lastRequest?.Nonce == nonce && _lastRequest?.Displaced == nonces.DisplacedFillers;
+        IsBackingOff && _lastRequest is { } last && last.Nonce == nonce && !MayRepeatAtOnce(last);
+
+    private bool MayRepeatAtOnce(FillerRequest last) => last.DisplacedBefore != nonces.DisplacedFillers && last.Repeats < MaxQuickRepeats;
 
     private IEnumerable<Payment> PaymentsQueuedBehind(ulong nonce) => state.Open.Where(payment => payment.IsBehind(nonce));
 
@@ -152,7 +157,10 @@ internal sealed class NonceGapFiller(
         var prepared = await writer.PrepareAsync(order, permit: null, cancellationToken);
         var policy = accountTerms.LastPolicyHash;
         var added = await AddFillerAsync(order.Id, nonce, prepared);
-        _lastRequest = added.Refusal?.Code.IsRetriable() is true ? null : (nonce, now, policy, nonces.DisplacedFillers, added.Refusal);
+        var repeats = IsBackingOff && _lastRequest!.Nonce == nonce ? _lastRequest.Repeats + 1 : 0;
+        _lastRequest = added.Refusal?.Code.IsRetriable() is true
+            ? null
+            : new(nonce, now, policy, nonces.DisplacedFillers, repeats, added.Refusal);
         if (!added.Is(out var filler, out _))
             return null;
         return await pipeline.SignAndSendAsync(filler, skipsBackoff: false, cancellationToken);
@@ -174,4 +182,13 @@ internal sealed class NonceGapFiller(
         Outcome<Payment> RequireNonce(Payment filler) =>
             filler.Nonce == nonce ? filler : new Refusal(RefusalCode.GridUnavailable, "a payment has taken the nonce");
     }
+
+    private sealed record FillerRequest(
+        ulong Nonce,
+        DateTimeOffset At,
+        Hash256? Policy,
+        long DisplacedBefore,
+        int Repeats,
+        Refusal? Refusal
+    );
 }

@@ -111,10 +111,13 @@ internal sealed partial class PaymentSending(
         var unlogged = unsent.FindAll(payment => !_logged.Contains(TransactionHashOf(payment)));
         if (await AppendToLedgerAsync(unlogged, TransactionHashOf) is { } refusal)
         {
+            // Nothing would restore the sentence of a replacement that waits for its signature.
             await state.ChangeAsync([
-                .. unlogged.Select(payment =>
-                    (payment, payment with { Detail = $"it is not sent yet: {refusal.Detail}", Reason = refusal.WaitReason() })
-                ),
+                .. unlogged
+                    .Where(payment => payment.Pending() is null)
+                    .Select(payment =>
+                        (payment, payment with { Detail = $"it is not sent yet: {refusal.Detail}", Reason = refusal.WaitReason() })
+                    ),
             ]);
             return false;
         }

@@ -289,10 +289,7 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountSt
         return nonce;
     }
 
-    // A payment without a nonce reserves its funds, unless they have turned out to be missing: it would only hold smaller payments up.
+    // A payment without a nonce reserves its funds too, so no order can take them between its check of funds and its nonce.
     private List<Payment> Unmined(ulong mined, string? caller) =>
-        [
-            .. state.PaymentsFromNonce(mined, caller),
-            .. state.Open.Where(payment => payment.GivesWay && payment.Reason?.Kind != ReasonKind.InsufficientFunds),
-        ];
+        [.. state.PaymentsFromNonce(mined, caller), .. state.Open.Where(payment => payment.GivesWay)];
 }
