@@ -143,13 +143,14 @@ public sealed class StuckPaymentTests : PayingDeskTests
         await ApproveAsync(second);
         await UntilAsync("second", Signed);
         await Scene.Freezing.BeginAsync(client: null);
-        await ApproveAsync(first);
         await Wallet.CancelAsync(Hot, "second", new(), Cancellation).OrSetback();
         await World.SleepAsync(20);
         var sent = new List<Simulation.Payout>();
         Chain.Sent += (payout, _) => sent.Add(payout);
 
+        // The approval has the first payment signed at once, while the cancellation waits for the next poll.
         await Scene.Freezing.LiftAsync();
+        await ApproveAsync(first);
 
         await UntilAsync("second", Cancelled);
         Assert.DoesNotContain(sent, payout => payout.Units == Chain.Coin.Units(2));

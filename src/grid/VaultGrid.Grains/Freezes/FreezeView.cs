@@ -36,6 +36,15 @@ internal sealed class FreezeView(IGrainFactory grains, AuthoritiesView authoriti
         return (await GetAsync(fresh: true)).OfKey(key).Forbids(clients);
     }
 
+    /// <summary>An early check that signing repeats. Costs no call if the last copy, however old, has no freeze of the key.</summary>
+    public async ValueTask<Refusal?> CheckKnownAsync(Hash256 key, string client)
+    {
+        var known = _snapshot;
+        if (known.Generation == Volatile.Read(ref _generation) && known.Freezes.OfKey(key).IsEmpty)
+            return null;
+        return await CheckClientsAsync(key, [client]);
+    }
+
     /// <summary>Follows a change that is done: it may have lifted a freeze, or have given a frozen key to a node.</summary>
     public async Task FollowAsync(Request done)
     {

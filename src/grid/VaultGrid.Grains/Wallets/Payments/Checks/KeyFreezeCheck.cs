@@ -10,7 +10,7 @@ internal sealed class KeyFreezeCheck(FreezeView freezes, AccountState state) : I
     {
         if (state.Account.Key is not { } key)
             return null;
-        return await freezes.CheckClientsAsync(key, [PaymentTerms.ClientNameOf(order.Caller)]);
+        return await freezes.CheckKnownAsync(key, PaymentTerms.ClientNameOf(order.Caller));
     }
 
     public Task<Refusal?> BeforeSigningAsync(SigningCandidate candidate, CancellationToken cancellationToken) =>
