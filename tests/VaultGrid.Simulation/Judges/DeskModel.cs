@@ -89,7 +89,7 @@ internal sealed class DeskModel(Scene scene, Desk desk)
             Cause.Displaced => desk.Estate.HasForgotten || Troubles.AnySince(since, Part.Chain),
             Cause.Keeper => desk.Estate.HasFormerHolders || Troubles.AnySince(since, Part.Grid),
             Cause.Approvals => one.ApproversCome >= since || one.LastApproved >= since,
-            Cause.Delay => desk.Setup.Has(Feature.Delay) && !one.IsOwnCall,
+            Cause.Delay => desk.Setup.Has(Feature.Delay) && (!one.IsOwnCall || one.LastApproved is not null),
             Cause.Freeze => scene.Freezing.MayStop(one.IsOwnCall, since),
             Cause.Rules => IsAboveEach(one) || (NeedsBook(one) && desk.Payees.MayLackInBook(one.Payee, since)),
             Cause.Total => one.Total?.MayBeShort(since) is true,
@@ -97,7 +97,8 @@ internal sealed class DeskModel(Scene scene, Desk desk)
             Cause.Fees => one.Account.Chain.FeeLevelsSince(since).Max() > one.Account.Chain.FeeLevelsSince(PricedAt(one, since)).Min(),
             Cause.Verdict => desk.IsScreened,
             Cause.ListedPayee => desk.IsScreened && one.Payee == Payees.Sanctioned,
-            Cause.EarlierPayment or Cause.Gap => !one.Account.Chain.IsBitcoin,
+            Cause.EarlierPayment => !one.Account.Chain.IsBitcoin || MayPayForAncestors(one),
+            Cause.Gap => !one.Account.Chain.IsBitcoin,
             Cause.Expiry => World.Now - one.Ordered >= one.ShortestLife,
             // A database that goes back may bring an earlier order of the id with it, which the backend's payer had cancelled.
             Cause.Cancellation => one.MayBeCancelled

@@ -55,6 +55,15 @@ internal sealed class ProgressJudge(Business business)
         one is { GaveWay: true, Nonce: not null, HasBrokenPromise: false }
         && (one is { Told: Cause.Fees, WasApprovedBeyondCeiling: true } or { Told: Cause.Total or Cause.Funds, IsSigned: false });
 
+    // The first order that isn't due may itself wait behind a gap's filler, which is no order of the backend.
+    private static bool NamesBlocker(string alarm, Withdrawal blocker) =>
+        blocker.IsNamedIn(alarm)
+        || (
+            blocker.Status?.Reason?.Payment is { } earlier
+            && earlier.StartsWith("gap-", StringComparison.Ordinal)
+            && alarm.Contains(earlier, StringComparison.Ordinal)
+        );
+
     private static string Describe(Withdrawal blocked, Withdrawal blocker) =>
         $"{blocked.Id} waits behind {blocker.Id}, which is {blocker.Awaits}";
 
@@ -81,7 +90,7 @@ internal sealed class ProgressJudge(Business business)
                 return;
             var account = await business.Desk.Grid.Wallet.GetAccountAsync(blocked.Account.Name, default);
             alarm = account.Is(out var status, out _) ? status.StandstillAlarm : null;
-            if (alarm is not null && blocker.IsNamedIn(alarm))
+            if (alarm is not null && NamesBlocker(alarm, blocker))
             {
                 World.Reach(Mark.StandstillAlarm);
                 return;
