@@ -24,6 +24,19 @@ public sealed class PaymentsTests
         Assert.Equal(UInt256.Zero, payments.Of(Key, Spending(Payments.Capacity / Inputs, Inputs)).Cost(Limit, 5));
     }
 
+    [Fact]
+    public void Another_payment_at_a_signed_nonce_costs_its_whole_amount()
+    {
+        var payments = new Payments();
+        var first = payments.Of(Key, Ruled.Pay(5, nonce: 1));
+        first.Charge(Limit, 5);
+        payments.Keep(first);
+
+        Assert.Equal((UInt256)1, payments.Of(Key, Ruled.Pay(5, nonce: 1)).Cost(Limit, 6));
+        Assert.Equal((UInt256)4, payments.Of(Key, Ruled.Pay(4, nonce: 1)).Cost(Limit, 4));
+        Assert.Equal((UInt256)5, payments.Of(Key, Ruled.Pay(5, nonce: 1, Ruled.Other)).Cost(Limit, 5));
+    }
+
     private static Model.Effects.SigningReading Spending(int number, int inputs) =>
         Ruled.Pay(5, number) with
         {

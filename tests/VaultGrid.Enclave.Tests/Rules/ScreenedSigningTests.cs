@@ -90,6 +90,10 @@ public sealed class ScreenedSigningTests : IAsyncLifetime
         await SignsAsync(Asked(sweep, isOwnCall: true, honest));
         await SignsAsync(Asked(Transaction(price: 200), isOwnCall: true, honest));
 
+        // A call that covers replacements doesn't turn a sweep into a payment.
+        await RefusesAsync(RefusalCode.ScreeningWaits, Covered(sweep, Transaction(price: 200), Clear(sweep)));
+        await SignsAsync(Covered(sweep, Transaction(price: 200), honest));
+
         // A cancellation moves nothing, and a return has approvals.
         await SignsAsync(Asked(Transaction(wei: 0), isOwnCall: true));
         await SignsAsync(Asked(sweep, isOwnCall: false));
@@ -283,6 +287,19 @@ public sealed class ScreenedSigningTests : IAsyncLifetime
 
     private PerformCall Instead(PerformCall request, SigningSubject.EthereumTransaction next) =>
         Beside(new ReplacementDocument(request.Request, default, Hash256.Sha256(next.Unsigned.Span)).ToBytes(), request.Approvals, next);
+
+    private PerformCall Covered(SigningSubject.EthereumTransaction first, SigningSubject.EthereumTransaction next, Approval verdict)
+    {
+        var subject = new SigningSubject.Document(SigningAlgorithm.EthereumTransaction, Hash256.Sha256(first.Unsigned.Span));
+        var terms = new ReplacementTerms(21_000 * 300, Now.AddHours(1));
+        var parameters = new SubjectParameters(subject, DerivationPath.Parse(Account).Value) { Replacements = terms }.ToBytes();
+        var call = new CallDocument(_payouts.Call(SignParameters.Action, _key.Hash, parameters), parameters);
+        return Beside(
+            new ReplacementDocument(call.ToBytes(), first.Unsigned, Hash256.Sha256(next.Unsigned.Span)).ToBytes(),
+            [verdict],
+            next
+        );
+    }
 
     private PerformCall Beside(byte[] request, IReadOnlyList<Approval> approvals, SigningSubject.EthereumTransaction transaction) =>
         _deal is null

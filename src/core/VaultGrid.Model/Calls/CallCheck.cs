@@ -75,7 +75,24 @@ public static class CallCheck
         ArgumentNullException.ThrowIfNull(document);
         if (!SubjectParameters.Parse(document.Parameters.Span).Is(out var asked, out var refusal))
             return refusal;
-        return Check(document.Call, document.Parameters.Span, cluster, now, authorities, certificates, permit, asked.Gaps)
+        return Check(document.Call, document.Parameters.Span, cluster, now, authorities, certificates, permit, asked.Gaps?.Until)
+            .Then<Done>(_ => default(Done));
+    }
+
+    /// <summary>The same for a replacement of the call's transaction, until the end of its <see cref="ReplacementTerms"/>.</summary>
+    public static Outcome<Done> AuthoriseReplacement(
+        CallDocument document,
+        ClusterId cluster,
+        DateTimeOffset now,
+        TrustedAuthorities authorities,
+        CertificateCache certificates,
+        Func<CallBody, RoleCertificate, Outcome<Done>> permit
+    )
+    {
+        ArgumentNullException.ThrowIfNull(document);
+        if (!SubjectParameters.Parse(document.Parameters.Span).Is(out var asked, out var refusal))
+            return refusal;
+        return Check(document.Call, document.Parameters.Span, cluster, now, authorities, certificates, permit, asked.Replacements?.Until)
             .Then<Done>(_ => default(Done));
     }
 
@@ -87,7 +104,7 @@ public static class CallCheck
         TrustedAuthorities authorities,
         CertificateCache certificates,
         Func<CallBody, RoleCertificate, Outcome<Done>> permit,
-        NonceGaps? filled = null
+        DateTimeOffset? countsUntil = null
     )
     {
         ArgumentNullException.ThrowIfNull(call);
@@ -100,9 +117,12 @@ public static class CallCheck
                 RefusalCode.RequestCluster,
                 $"the call is for {(body.Clusters is { } several ? $"clusters {several}" : $"cluster {body.Cluster}")}, this enclave is of {cluster}"
             );
-        if (filled is not null && filled.Until - body.Expires > Request.LongestLife)
-            return new Refusal(RefusalCode.CallExpired, $"a call's gaps end at most {Request.LongestLife.Days} days after it");
-        if (now > (filled?.Until ?? body.Expires))
+        if (countsUntil - body.Expires > Request.LongestLife)
+            return new Refusal(
+                RefusalCode.CallExpired,
+                $"a call's gaps and replacements end at most {Request.LongestLife.Days} days after it"
+            );
+        if (now > (countsUntil ?? body.Expires))
             return new Refusal(RefusalCode.CallExpired, "the call has expired: sign a new one");
         if (body.Expires - now > CallBody.LongestLife)
             return new Refusal(

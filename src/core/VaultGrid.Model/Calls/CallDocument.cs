@@ -56,6 +56,7 @@ public sealed record CallDocument(SignedCall Call, ReadOnlyMemory<byte> Paramete
                 Path = asked.Path,
                 Subject = asked.Subject,
                 Gaps = asked.Gaps,
+                FeeCeiling = asked.Replacements?.FeeCeiling,
                 Cluster = body.Cluster,
                 Clusters = body.Clusters,
                 Policy = default,

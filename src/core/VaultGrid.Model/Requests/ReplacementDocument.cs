@@ -7,7 +7,7 @@ namespace VaultGrid.Model;
 /// transaction signed, which pays the same for a higher fee, or nothing (<see cref="Effects.Replacement"/>). That transaction travels
 /// beside it. With <see cref="FillsGap"/> it uses up a lower nonce instead (<see cref="Effects.GapFilling"/>).
 /// </summary>
-/// <param name="Request">The exact bytes of the request, or of a batch's item; for a filler also of a client's call.</param>
+/// <param name="Request">The exact bytes of the request, or of a batch's item, or of a client's call.</param>
 /// <param name="Approved">The document that the request names; empty where it holds its transaction itself.</param>
 /// <param name="Hash">SHA-256 of what takes the approved transaction's place.</param>
 public sealed record ReplacementDocument(ReadOnlyMemory<byte> Request, ReadOnlyMemory<byte> Approved, Hash256 Hash)
@@ -51,17 +51,20 @@ public sealed record ReplacementDocument(ReadOnlyMemory<byte> Request, ReadOnlyM
     /// <summary>The approved request, which has to have a fee ceiling or gaps, and the document that it names.</summary>
     public Outcome<ApprovedTransaction> Read()
     {
-        var isCalled = FillsGap && CallDocument.Is(Request.Span);
+        var isCalled = CallDocument.Is(Request.Span);
         var asked = isCalled ? RequestDocument.ParseAsked(Request.Span) : RequestDocument.ParseApproved(Request.Span);
         if (!asked.Is(out var document, out var refusal))
             return refusal;
         if (FillsGap)
             return document.Request is SignRequest { Gaps: { } gaps }
-                ? TransactionOf(document.ForGaps(gaps.Until))
+                ? TransactionOf(document.ProlongedUntil(gaps.Until))
                 : new Refusal(RefusalCode.RequestAction, "the request lets no gap be filled: it names none");
-        return document.Request is SignRequest { FeeCeiling: not null }
-            ? TransactionOf(document)
-            : new Refusal(RefusalCode.RequestAction, "the request lets nothing take its transaction's place: it has no fee ceiling");
+        if (document.Request is not SignRequest { FeeCeiling: not null })
+            return new Refusal(RefusalCode.RequestAction, "the request lets nothing take its transaction's place: it has no fee ceiling");
+        if (!isCalled)
+            return TransactionOf(document);
+        var parameters = SubjectParameters.Parse(CallDocument.Parse(Request.Span).Value.Parameters.Span).Value;
+        return TransactionOf(document.ProlongedUntil(parameters.Replacements!.Until));
     }
 
     private Outcome<ApprovedTransaction> TransactionOf(RequestDocument document)
@@ -98,6 +101,6 @@ public sealed record ApprovedTransaction(
     /// <summary>True where a filler is asked for. The request then expires when its permission for gaps does.</summary>
     public bool FillsGap { get; init; }
 
-    /// <summary>The client's call that permits the filler, where no approvals do.</summary>
+    /// <summary>The client's call that permits the filler or replacement, where no approvals do.</summary>
     public CallDocument? Call { get; init; }
 }

@@ -123,8 +123,8 @@ public sealed class RequestDocument
                 "the request's purpose holds characters that nobody sees, or blanks that are no spaces"
             );
 
-    /// <summary>The same approved bytes as their permission to fill gaps, which ends at another time and has no keepers.</summary>
-    internal RequestDocument ForGaps(DateTimeOffset until) =>
+    /// <summary>The same bytes as a permission for gaps or replacements, which ends at another time and has no keepers.</summary>
+    internal RequestDocument ProlongedUntil(DateTimeOffset until) =>
         new(_utf8, (SignRequest)Request with { Expires = until, Keepers = null }, Hash);
 
     /// <summary>Checks that it may be acted on at a time: not expired, and not made to live longer than allowed.</summary>

@@ -89,7 +89,7 @@ internal sealed class ActionModule : IEnclaveModule
 
     private Outcome<Performed> Sign(ApprovedRequest approved, PerformCall call, CallContext context) =>
         CheckSigningPhase(context)
-        ?? (approved.Call is null ? _keys.Use.Sign(approved, call, context) : _keys.Calls.Fill(approved, call, context));
+        ?? (approved.Call is null ? _keys.Use.Sign(approved, call, context) : _keys.Calls.SignCovered(approved, call, context));
 
     private static Refusal? CheckSigningPhase(CallContext context) =>
         PhaseTable.Carries(context.State.Phase, PhaseTable.Sign) ? null : PhaseTable.Refused(context.State.Phase, $"'{PhaseTable.Sign}'");

@@ -16,8 +16,10 @@ internal sealed class ApprovedRequest(RequestDocument document, ApprovedTransact
     /// <summary>SHA-256 of what replaces the approved transaction; null where nothing does.</summary>
     public Hash256? Instead => replaced is null ? null : replacement;
 
-    /// <summary>The client's call under which a gap is to be filled; null where approvals decide.</summary>
+    /// <summary>The client's call that covers the filler or replacement; null where approvals decide.</summary>
     public CallDocument? Call => replaced?.Call;
+
+    public bool FillsGap => replaced is { FillsGap: true };
 
     /// <summary>What a request to sign has signed.</summary>
     public SigningSubject Subject =>

@@ -39,13 +39,17 @@ internal sealed class CallGate(EnclaveClock clock, CertificateGate certificates)
     /// <param name="document">The call.</param>
     /// <param name="key">The key that is to sign.</param>
     /// <param name="state">What the enclave knows.</param>
-    /// <param name="fillsGap">True where a filler is to be signed in place of the call's own transaction.</param>
-    public Outcome<RuleAsker> Asker(CallDocument document, VaultKey key, VaultState state, bool fillsGap)
+    /// <param name="covered">The filler or replacement that is to be signed in place of the call's own transaction, if any.</param>
+    public Outcome<RuleAsker> Asker(CallDocument document, VaultKey key, VaultState state, ApprovedRequest? covered)
     {
         RoleCertificate? client = null;
-        var authorised = fillsGap
-            ? CallCheck.AuthoriseFiller(document, state.Node.Cluster, clock.Now, state.Authorities!, certificates.Cache, Permit)
-            : Authorise(document.Call, document.Parameters.Span, state, Permit);
+        var (cluster, authorities) = (state.Node.Cluster, state.Authorities!);
+        var authorised = covered switch
+        {
+            null => Authorise(document.Call, document.Parameters.Span, state, Permit),
+            { FillsGap: true } => CallCheck.AuthoriseFiller(document, cluster, clock.Now, authorities, certificates.Cache, Permit),
+            _ => CallCheck.AuthoriseReplacement(document, cluster, clock.Now, authorities, certificates.Cache, Permit),
+        };
         return authorised.Then<RuleAsker>(_ => new RuleAsker(document.Hash(), [], client));
 
         Outcome<Done> Permit(CallBody body, RoleCertificate caller)

@@ -13,13 +13,13 @@ internal sealed class CalledUse(Standing standing, CallGate calls, KeySigner sig
     /// nothing of any limit.
     /// </summary>
     public Outcome<Performed> Sign(PerformCall call, CallContext context) =>
-        CallDocument.Parse(call.Request.Span).Then(document => Sign(document, filler: null, call, context));
+        CallDocument.Parse(call.Request.Span).Then(document => Sign(document, covered: null, call, context));
 
-    /// <summary>Signs a transfer of nothing for a gap that a client's call names.</summary>
-    public Outcome<Performed> Fill(ApprovedRequest filler, PerformCall call, CallContext context) =>
-        Sign(filler.Call!, filler, call, context);
+    /// <summary>Signs a gap's filler or a replacement, which a client's call covers.</summary>
+    public Outcome<Performed> SignCovered(ApprovedRequest covered, PerformCall call, CallContext context) =>
+        Sign(covered.Call!, covered, call, context);
 
-    private Outcome<Performed> Sign(CallDocument document, ApprovedRequest? filler, PerformCall call, CallContext context)
+    private Outcome<Performed> Sign(CallDocument document, ApprovedRequest? covered, PerformCall call, CallContext context)
     {
         var state = context.State;
         if (!CallBody.Parse(document.Call.Body.Span).Is(out var body, out var refusal))
@@ -36,9 +36,9 @@ internal sealed class CalledUse(Standing standing, CallGate calls, KeySigner sig
             return KeyUse.InSessions(key);
         if (Clearances.Without(call.Approvals, key).Count > 0)
             return new Refusal(RefusalCode.CallInvalid, "a client's call comes without approvals");
-        if (!calls.Asker(document, key, state, fillsGap: filler is not null).Is(out var asker, out refusal))
+        if (!calls.Asker(document, key, state, covered).Is(out var asker, out refusal))
             return refusal;
-        var read = filler?.Read(call.Document, key, AccountAt)
+        var read = covered?.Read(call.Document, key, AccountAt)
             ?? SubjectReading.Of(asked.Subject, asked.Path, call.Document, key, AccountAt);
         if (!read.Is(out var reading, out refusal))
             return refusal;
@@ -66,8 +66,8 @@ internal sealed class CalledUse(Standing standing, CallGate calls, KeySigner sig
             Approvals = AuditNote.Fingerprints(call.Approvals),
             Subject = asker.Caller!.Identity.Uri,
         };
-        var subject = (SigningSubject.Document?)filler?.Subject ?? asked.Subject;
-        return context.Noted(signer.SignDocument(key, subject, reading, call.Document), _ => note.Instead(filler?.Instead));
+        var subject = (SigningSubject.Document?)covered?.Subject ?? asked.Subject;
+        return context.Noted(signer.SignDocument(key, subject, reading, call.Document), _ => note.Instead(covered?.Instead));
 
         Outcome<ExtendedPublicKey> AccountAt(DerivationPath path) => signer.ExtendedPublic(key, path);
     }

@@ -15,7 +15,7 @@ internal sealed class LimitKeeper(EnclaveClock clock)
     private readonly Lock _gate = new();
     private readonly LiveTallies _tallies = new();
     private readonly Payments _payments = new();
-    private readonly RecentlyUsed<(Hash256 Key, Hash256 Ticket), Wish> _wishes = new(WishRoom, wish => wish.Spends.Count);
+    private readonly RecentlyUsed<(Hash256 Key, Hash256 Ticket), Wish> _wishes = new(WishRoom, wish => wish.Payment.Spends.Count);
     private DateTimeOffset _latest;
     private MemberHistory? _members;
 
@@ -54,7 +54,7 @@ internal sealed class LimitKeeper(EnclaveClock clock)
             // A wish that can't be granted still tells the silo which total is short.
             var pooled = settlement.Decide(claim, bill.FitsPooled);
             if ((pooled as RuleVerdict.Admitted ?? unlimited as RuleVerdict.Admitted) is { } wanted)
-                _wishes.Set((key.Hash, asker.Ticket), new Wish(payment.Spends, asker.Signers, wanted.Limits, now + LimitTimes.WishLife));
+                _wishes.Set((key.Hash, asker.Ticket), new Wish(payment, asker.Signers, wanted.Limits, now + LimitTimes.WishLife));
             return verdict is RuleVerdict.Lacking && pooled is RuleVerdict.Unscreened or RuleVerdict.Waiting ? pooled : verdict;
         }
     }
@@ -132,7 +132,7 @@ internal sealed class LimitKeeper(EnclaveClock clock)
     {
         if (_wishes.Find((circle.Key, ticket)) is not { } wish || now > wish.Until)
             return null;
-        var payment = _payments.Of(circle.Key, wish.Spends);
+        var payment = _payments.Of(circle.Key, wish.Payment.Spends, wish.Payment.Effects);
         var bill = new PaymentBill(payment, circle.TabOf(wish.Signers), limit => _tallies.CountOf(limit, circle, state, now), now);
         return new PaymentWish(ticket, payment.Name, [.. wish.Uses.Select(use => bill.ChargeOf(use, admitted: wish.Until))]);
     }
@@ -153,5 +153,5 @@ internal sealed class LimitKeeper(EnclaveClock clock)
         return new LimitCircle(key, state, _members);
     }
 
-    private sealed record Wish(SortedSet<string> Spends, IReadOnlyList<NodeId> Signers, IReadOnlyList<LimitUse> Uses, DateTimeOffset Until);
+    private sealed record Wish(Payments.Payment Payment, IReadOnlyList<NodeId> Signers, IReadOnlyList<LimitUse> Uses, DateTimeOffset Until);
 }

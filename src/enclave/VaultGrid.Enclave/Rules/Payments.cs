@@ -10,7 +10,8 @@ namespace VaultGrid.Enclave;
 /// </summary>
 /// <remarks>
 /// All versions of a payment spend everything that its first version did, so that at most one of them happens, and the dearest is all that
-/// counts. Less would not do: where B shares one input with A and another with C, A and C both happen.
+/// counts. Less would not do: where B shares one input with A and another with C, A and C both happen. A version with other effects gets no
+/// discount, or it would count only for what is left of the first one's period.
 /// </remarks>
 internal sealed class Payments
 {
@@ -23,13 +24,17 @@ internal sealed class Payments
     private readonly RecentlyUsed<Hash256, Payment> _known = new(Capacity, payment => payment.Spends.Count);
 
     /// <summary>The payment that a reading is a version of; a new one where there is none.</summary>
-    public Payment Of(Hash256 key, SigningReading reading) => Of(key, Spends(reading));
+    public Payment Of(Hash256 key, SigningReading reading) => Of(key, Spends(reading), EffectsOf(reading));
 
-    /// <summary>The same by what it uses up.</summary>
-    public Payment Of(Hash256 key, SortedSet<string> spends)
+    /// <summary>The same by what it uses up, and by the hash of its effects.</summary>
+    public Payment Of(Hash256 key, SortedSet<string> spends, Hash256 effects)
     {
         var names = spends.Select(spend => NameOf(First, key, [spend])).Prepend(NameOf(Whole, key, spends));
-        return names.Select(_known.Find).FirstOrDefault(known => known?.Spends.IsSubsetOf(spends) == true) ?? new Payment(key, spends);
+        var first = names.Select(_known.Find).FirstOrDefault(known => known?.Spends.IsSubsetOf(spends) == true);
+        if (first is null)
+            return new Payment(key, spends, effects);
+        var latest = _known.Find(first.Name) ?? first;
+        return latest.Effects == effects ? latest : new Payment(key, first.Spends, effects);
     }
 
     /// <summary>
@@ -37,7 +42,7 @@ internal sealed class Payments
     /// </summary>
     public void Keep(Payment payment)
     {
-        _known.Add(payment.Name, payment);
+        _known.Set(payment.Name, payment);
         _known.Add(NameOf(First, payment.Key, [payment.Spends.Min!]), payment);
     }
 
@@ -56,13 +61,20 @@ internal sealed class Payments
             StringComparer.Ordinal
         );
 
+    private static Hash256 EffectsOf(SigningReading reading) =>
+        Hash256.Of(
+            "payment-effects",
+            new WireWriter().List(reading.Effects, (to, one) => to.Text($"{one.Kind} {one.Amount} {one.Asset} {one.Beneficiary}")).Written
+        );
+
     private static Hash256 NameOf(string tag, Hash256 key, IReadOnlyCollection<string> spends) =>
         Hash256.Of(tag, new WireWriter().Hash(key).List(spends, (to, spend) => to.Text(spend)).Written);
 
     /// <summary>One payment in all its versions.</summary>
     /// <param name="Key">The key that signs.</param>
     /// <param name="Spends">What its first version uses up.</param>
-    internal sealed record Payment(Hash256 Key, SortedSet<string> Spends)
+    /// <param name="Effects">The hash of whom it pays what.</param>
+    internal sealed record Payment(Hash256 Key, SortedSet<string> Spends, Hash256 Effects)
     {
         private readonly Dictionary<Hash256, UInt256> _charged = [];
 

@@ -98,8 +98,10 @@ internal sealed class SessionApproval(RequestCheck requests, CallGate calls, Rul
             return refusal;
         if (wish.Request?.CheckNotRejected(reading.Meaning, state).Refusal is { } rejected)
             return rejected;
+
+        // A replacement under a call has the call's sheet, or a sweep could be cleared as a mere payment.
         return rules
-            .Clearances.Add(asker, approvals, key, wish.Request?.Document, Meaning, state)
+            .Clearances.Add(asker, approvals, key, wish.Call is null ? wish.Request!.Document : null, Meaning, state)
             .Then<CheckedWish>(cleared => new CheckedWish(wish, reading.Message, Meaning, cleared with { Ticket = wish.Hash }));
 
         // What came without a document was decoded to find its digest.
@@ -134,7 +136,7 @@ internal sealed class SessionApproval(RequestCheck requests, CallGate calls, Rul
         if (approvals.Count > 0)
             return new Refusal(RefusalCode.CallInvalid, "a call comes without approvals");
         if (wish.Subject is SigningSubject.Document)
-            return calls.Asker(call, key, state, fillsGap: wish.Request is not null);
+            return calls.Asker(call, key, state, wish.Request);
 
         string? client = null;
         return calls

@@ -15,7 +15,7 @@ internal sealed record SessionWish(SigningSubject Subject, SigningAlgorithm Algo
     /// <summary>What a session's plan names it by: SHA-256 of all its bytes.</summary>
     public Hash256 Hash { get; private init; }
 
-    /// <summary>The request; null for a call, unless a gap is filled under it.</summary>
+    /// <summary>The request; null for a call, unless that covers a filler or replacement.</summary>
     public ApprovedRequest? Request { get; private init; }
 
     /// <summary>The call; null for a request.</summary>
