@@ -45,6 +45,24 @@ public sealed class RivalPolicyTests
         Assert.Null(await executeRival());
     }
 
+    [Fact]
+    public async Task Rival_of_a_change_that_one_holder_has_stored_without_witnesses_reaches_nobody()
+    {
+        await using var site = await VaultSite.StartClustersAsync(1, 3, _calls.Attach);
+        var (key, first) = await site.MakeSharedAsync("vault");
+        var (stored, rival) = (first.Next() with { Refresh = TimeSpan.FromDays(30) }, first.Next());
+
+        _calls.Refuses = (node, kind) =>
+            kind != EnclaveCallKind.Perform ? null
+            : node.Index == 1 ? RefusalCode.WitnessPending
+            : RefusalCode.EnclaveDetached;
+        Assert.NotNull((await site.ExecuteAsync(site.Admins.ChangePolicy(key, first, stored), stored.ToUtf8())).Refusal);
+
+        _calls.Refuses = null;
+        var refused = await site.ExecuteAsync(site.Admins.ChangePolicy(key, first, rival), rival.ToUtf8());
+        Assert.Equal(RefusalCode.GridUnavailable, refused.Refusal?.Code);
+    }
+
     private async Task<(Hash256 Key, Hash256 Policy, Func<Task<RefusalCode?>> ExecuteRival)> ChangeAtOneHolderAsync(VaultSite site)
     {
         var (key, first) = await site.MakeSharedAsync("vault");

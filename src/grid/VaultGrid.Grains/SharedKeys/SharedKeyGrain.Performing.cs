@@ -45,6 +45,12 @@ internal sealed partial class SharedKeyGrain
                 blames.Add(node, why.Code.Name());
         }
 
+        if (document.Request is ChangePolicyRequest change)
+        {
+            var waiting = asked.Where(pair => pair.Outcome.Refusal?.Code == RefusalCode.WitnessPending);
+            RecordStoredChange(change, waiting.Select(pair => pair.Node), key);
+        }
+
         ImmutableArray<HolderRecord> records = [.. asked.Where(pair => pair.Outcome.Refusal is null).Select(pair => pair.Outcome.Value)];
         var isDeletion = document.Request is DeleteKeyRequest;
 
