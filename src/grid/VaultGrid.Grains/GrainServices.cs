@@ -50,6 +50,7 @@ public static class GrainServices
         services.AddSingleton<MemberList>();
         services.AddSingleton<DealtKeys>();
         services.AddSingleton<KeyTotals>();
+        services.AddSingleton<WalletTotals>();
         services.AddSingleton<TotalsPreview>();
         services.AddSingleton<SessionInstruments>();
         services.AddSingleton<SessionCoordination>();

@@ -120,9 +120,9 @@ public sealed class DeferredNonceTests : PayingDeskTests
     }
 
     [Fact]
-    public async Task Filler_is_ordered_again_three_times_when_orders_take_its_nonce_and_are_refused()
+    public async Task Filler_is_ordered_again_three_times_when_orders_take_its_nonce_and_are_cancelled()
     {
-        await OpenPayingDeskAsync("evm+each+slow-polls");
+        await OpenPayingDeskAsync("evm+slow-polls");
         await AskAsync("cancelled", givesWay: false);
         await ApproveAsync(await AskAsync("behind", "2", givesWay: false, fillsGaps: false));
         await Wallet.CancelAsync(Hot, "cancelled", new(), Cancellation).OrSetback();
@@ -131,7 +131,8 @@ public sealed class DeferredNonceTests : PayingDeskTests
 
         for (var round = 0; round < 4; round++)
         {
-            Assert.StartsWith("policy.rules", await PayByOwnCallAsync("above-each", "2").WhyNot(), StringComparison.Ordinal);
+            await AskAsync($"brief-{round}", "0.5", givesWay: false);
+            await Wallet.CancelAsync(Hot, $"brief-{round}", new(), Cancellation).OrSetback();
             await World.SleepAsync(20);
             fillers.Add((await GetAsync("behind")).BlockedBy!.Payment);
         }

@@ -65,6 +65,59 @@ public sealed class ReviewedDepositTests : SimulatedDeskTests
             await FreezeBesideTheWalletAsync();
     }
 
+    [Fact]
+    public async Task Refusal_outlives_a_failover_after_which_the_screener_would_clear()
+    {
+        await OpenAsync("evm+treasury+screening+slow-polls");
+        Business.Screener.IsAway = true;
+        Ledger.Pay(await AddressOfAsync("doubted"), Chain.Coin.Units(3));
+        var deposit = await UntilAsync("doubted", "3", DepositStates.Held);
+        await Scene.Mishaps.CopyAsync();
+        await DecideAsync(deposit, ReviewDecision.Refuse);
+        var refused = await NewestEventAsync(deposit);
+
+        await Scene.Mishaps.FailOverAsync(Scene.World.Dice.For("forgotten refusal"));
+        Business.Screener.IsAway = false;
+        await Scene.World.SleepAsync(60);
+
+        await DemandEventsAsync(deposit, "held refused");
+        Assert.True((await NewestEventAsync(deposit)).Version > refused.Version, "a receiver would discard the event");
+    }
+
+    [Theory, InlineData("evm", false), InlineData("evm", true), InlineData("bitcoin", false), InlineData("bitcoin", true)]
+    public async Task Frozen_deposit_is_refused_and_returned_without_being_called_clean(string chain, bool isSwept)
+    {
+        await OpenAsync($"{chain}+treasury+screening+slow-polls");
+        var address = await AddressOfAsync("alerted");
+        Ledger.Pay(address, Chain.Coin.Units(2));
+        var deposit = await UntilAsync("alerted", "2", DepositStates.Final);
+        if (isSwept)
+            await SweepDownToAsync(address, 0);
+        await DecideAsync(deposit, ReviewDecision.Freeze);
+        var order = new PaymentOrder
+        {
+            Id = DepositReturns.IdsOf(deposit).First(),
+            To = Ledger.StrangerAddress(903),
+            Amount = PaymentOrder.All,
+            Unlisted = true,
+        };
+
+        await DecideAsync(deposit, ReviewDecision.Refuse);
+        await UntilAsync("alerted", "2", DepositStates.Frozen);
+        await DemandKeptAsync(isSwept ? 2 : 0);
+        await InsistAsync("the order", async () =>
+        {
+            var refused = await Business.Reviews.FindAsync(deposit);
+            var ordered = await Wallet.SendAsync(refused.Payer!, order, VaultSite.Cancellation).OrSetback();
+            await Scene.Estate.Admins.ApproveAsync(Scene.Estate.Home, ordered.RequestId!.Value);
+        });
+
+        await UntilAsync("alerted", "2", DepositStates.Returned);
+        Assert.InRange(Chain.Coin.BalanceOf(order.To), 1.99m, 2);
+        await DemandKeptAsync(0);
+        await DemandEventsAsync(deposit, "held final frozen refused returned");
+    }
+
     private static decimal Coins(string amount) => decimal.Parse(amount, CultureInfo.InvariantCulture);
 
     // Most of a deposit leaves by a signature from before its freeze, which no sweep knows of.
@@ -153,6 +206,12 @@ public sealed class ReviewedDepositTests : SimulatedDeskTests
                 refusal?.Detail ?? "frozen funds would be paid"
             );
         });
+
+    private async Task<GridEvent> NewestEventAsync(string deposit)
+    {
+        var feed = await Desk.Grid.Events.ListAsync(new() { Types = ["deposit"] }, VaultSite.Cancellation).OrSetback();
+        return feed.Items.Last(news => news.Data.Deposit!.Id == deposit);
+    }
 
     private Task DemandEventsAsync(string deposit, string expected) => InsistAsync($"the feed says {expected}", async () =>
         {

@@ -10,6 +10,9 @@ public sealed class StuckPaymentTests : PayingDeskTests
     // As on the first day, the backend may pay only the address book, which lacks the account itself.
     private const string FirstDay = "evm+book+slow-polls";
 
+    // Higher than the ceiling that the payment's own call covers.
+    private static readonly ReplacementOrder BeyondCall = new() { FeeCeiling = "0.009" };
+
     [Fact]
     public async Task Alarm_names_the_request_of_a_payment_that_keeps_its_place_and_ends_with_its_approval()
     {
@@ -46,6 +49,10 @@ public sealed class StuckPaymentTests : PayingDeskTests
         await PayByOwnCallAsync("behind");
         await Scene.Freezing.BeginAsync("backend");
         await World.SleepAsync(40);
+        Assert.Contains("run 'vaultgrid wallet speed-up hot stuck',", await AlarmAsync(), StringComparison.Ordinal);
+
+        await Wallet.SpeedUpAsync(Hot, "stuck", new(), Cancellation).OrSetback();
+        await World.SleepAsync(60);
         Assert.Contains("run 'vaultgrid wallet speed-up hot stuck --by-quorum'", await AlarmAsync(), StringComparison.Ordinal);
 
         var faster = await Wallet.SpeedUpAsync(Hot, "stuck", new() { ByQuorum = true }, Cancellation).OrSetback();
@@ -88,17 +95,50 @@ public sealed class StuckPaymentTests : PayingDeskTests
     }
 
     [Fact]
+    public async Task Own_call_covers_a_speed_up_and_a_cancellation_that_no_permit_allows()
+    {
+        await OpenPayingDeskAsync(FirstDay);
+        await StickAsync("stuck");
+        await Desk.Estate.Home.RestartAsync();
+        await World.SleepAsync(600);
+
+        Assert.True((await CancelAsync(new())).Transactions is [_, { Cancels: true, Hash: not null }]);
+        Assert.Null((await UntilAsync("stuck", Cancelled)).RequestId);
+
+        await ChangeFeesAsync(1);
+        await StickAsync("slow");
+        await Wallet.SpeedUpAsync(Hot, "slow", new(), Cancellation).OrSetback();
+        Assert.Equal(2, (await UntilAsync("slow", Final)).Transactions.Count);
+    }
+
+    [Fact]
+    public async Task Replacement_beyond_the_ceiling_or_the_day_of_its_call_takes_a_new_call()
+    {
+        await OpenPayingDeskAsync(FirstDay);
+        await StickAsync("stuck");
+        Assert.True(await CancelAsync(BeyondCall) is { RequestId: null, Unsigned: not null });
+
+        Scene.Leap(TimeSpan.FromHours(25));
+        await World.SleepAsync(60);
+        var faster = await Wallet.SpeedUpAsync(Hot, "stuck", new(), Cancellation).OrSetback();
+        Assert.True(faster is { RequestId: null, Unsigned: not null });
+
+        await (await PayerAsync()).SignAsync(faster, Cancellation).OrSetback();
+        await UntilAsync("stuck", Final);
+    }
+
+    [Fact]
     public async Task Refused_cancellation_is_taken_back_and_the_quorum_can_cancel_instead()
     {
         await OpenPayingDeskAsync(FirstDay);
         await StickAsync("stuck");
         var payer = await PayerAsync();
 
-        var refused = await payer.SignAsync(await CancelAsync(new()), Cancellation);
+        var refused = await payer.SignAsync(await CancelAsync(BeyondCall), Cancellation);
 
         Assert.Equal(RefusalCode.PolicyRules, refused.Code());
         Assert.Single((await GetAsync("stuck")).Transactions);
-        await CancelAsync(new());
+        await CancelAsync(BeyondCall);
         await ApproveAsync(await CancelAsync(new() { ByQuorum = true }));
         await UntilAsync("stuck", Cancelled);
     }
@@ -108,9 +148,9 @@ public sealed class StuckPaymentTests : PayingDeskTests
     {
         await OpenPayingDeskAsync(FirstDay);
         await StickAsync("stuck");
-        var cancellation = await CancelAsync(new());
+        var cancellation = await CancelAsync(BeyondCall);
 
-        var order = new ReplacementOrder { Replaces = cancellation.Hash };
+        var order = BeyondCall with { Replaces = cancellation.Hash };
         var faster = await Wallet.SpeedUpAsync(Hot, "stuck", order, Cancellation).OrSetback();
 
         Assert.True(faster.Transactions is [_, { Cancels: false, Hash: null }]);

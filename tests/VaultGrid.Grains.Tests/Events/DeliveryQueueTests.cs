@@ -91,6 +91,19 @@ public sealed class DeliveryQueueTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task Resend_makes_a_delivery_due_that_waits_for_its_next_try()
+    {
+        await FillSqliteAsync();
+        var failed = Ended((await TakeAsync(Own, minute: 0))[0], "timeout");
+        await _queue.FinishAsync([failed with { Tried = failed.Tried! with { Next = Start.AddHours(5) } }]);
+        Assert.Empty(await TakePositionsAsync(minute: 1));
+
+        await _store.ResendAsync(Own, eventId: null, Start);
+
+        Assert.Equal([1], await TakePositionsAsync(minute: 1));
+    }
+
+    [Fact]
     public async Task Upkeep_removes_only_old_deliveries_that_have_ended()
     {
         await FillSqliteAsync();

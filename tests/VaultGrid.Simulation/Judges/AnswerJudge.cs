@@ -43,7 +43,9 @@ internal sealed class AnswerJudge(Desk desk, DeskModel model)
 
     // A database that goes back brings a lifted freeze with it, until the next survey.
     private TimeSpan OldestUnseenLift(TimeSpan since) =>
-        desk.Estate.HasForgotten && desk.Estate.Troubles.AnySince(since, Part.Grid) ? TimeSpan.Zero : since - TimeSpan.FromMinutes(1);
+        desk.Estate.HasForgotten && desk.Estate.Troubles.AnySince(since, Part.Grid)
+            ? TimeSpan.Zero
+            : desk.Estate.Troubles.RunBefore(since, TimeSpan.FromMinutes(1));
 
     private void Judge(Withdrawal one, Cause cause, TimeSpan since, Promise promise, string what)
     {

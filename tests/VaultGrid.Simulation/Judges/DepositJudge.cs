@@ -49,11 +49,9 @@ internal sealed class DepositJudge(Business business)
             if (frozen is [])
                 continue;
             Setbacks.Unless(
-                frozen.TrueForAll(deposit => business.Books.MayBeLocked(deposit.Id)),
+                frozen.TrueForAll(deposit => business.Books.IsLocked(deposit.Id)),
                 $"the credit of {at.Customer} is not locked"
             );
-            if (!frozen.TrueForAll(deposit => business.Books.IsCredited(deposit.Id)))
-                World.Break(Promise.FrozenWasAnnounced, $"a deposit of {at.Customer} is frozen, and no event has called it final");
             var balances = await business.Desk.Grid.Wallet.GetBalancesAsync(at.Account.Name, default).OrSetback();
             var available = Asset.Parse(balances.Items.First(balance => balance.Asset == asset.Symbol).Available);
             var held = Asset.Parse(balances.Items.First(balance => balance.Asset == asset.Symbol).Amount) - available;

@@ -80,8 +80,6 @@ internal enum Promise
     PaymentsEnd,
     DepositsCredited,
 
-    /// <summary>A frozen deposit has had its <c>deposit.final</c>, also after a restore: none comes when it is unfrozen.</summary>
-    FrozenWasAnnounced,
     DepositsSwept,
 
     /// <summary>A Bitcoin account shows what the blocks give it, whatever has passed a pool.</summary>

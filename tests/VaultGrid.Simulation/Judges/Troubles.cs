@@ -33,6 +33,13 @@ internal sealed class Troubles(World world)
     /// <summary>A node doesn't know what it has counted against totals, or lies about that.</summary>
     public Condition CountsLost { get; } = new(world);
 
+    /// <summary>The leaps of the clock, each with the time at which it ended.</summary>
+    public List<(TimeSpan End, TimeSpan Length)> Leaps { get; } = [];
+
+    /// <summary>Goes back from a time by a span in which the machines have run. They do nothing during a leap.</summary>
+    public TimeSpan RunBefore(TimeSpan time, TimeSpan span) =>
+        Enumerable.Reverse(Leaps).Aggregate(time - span, (start, leap) => leap.End > start ? start - leap.Length : start);
+
     public bool AnySince(TimeSpan time, params IEnumerable<Part> parts) => parts.Any(part => this[part].WasTrueSince(time - Aftermath));
 
     public void OnNodeLost(NodeId node)

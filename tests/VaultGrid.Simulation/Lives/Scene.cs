@@ -100,6 +100,7 @@ internal sealed class Scene
     public void Leap(TimeSpan time)
     {
         World.Clock.Leap(time);
+        Estate.Troubles.Leaps.Add((World.Now, time));
         World.Trace.Tell($"{time.TotalHours} hours have passed");
         World.Reach(Mark.ThirdDay, World.Now.Days >= 2);
         Estate.Troubles[Part.Grid].Touch();

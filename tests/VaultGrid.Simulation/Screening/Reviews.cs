@@ -34,8 +34,9 @@ internal sealed class Reviews(Scene scene, Desk desk, ListedFunds listed)
             await DecideAsync(refused, ReviewDecision.Block);
     }
 
-    public async Task DecideAsync(string deposit, ReviewDecision kind) =>
-        await DecideAsync(await Reviewer.FindAsync(deposit, default).OrSetback(), kind);
+    public async Task DecideAsync(string deposit, ReviewDecision kind) => await DecideAsync(await FindAsync(deposit), kind);
+
+    public Task<ScreeningStatus> FindAsync(string deposit) => Reviewer.FindAsync(deposit, default).OrSetback();
 
     /// <summary>The most that such decisions keep at an address, whatever the reviewer was told.</summary>
     public decimal MayKeep(string address, Asset asset, params ReviewDecision[] kinds) =>
@@ -46,7 +47,8 @@ internal sealed class Reviews(Scene scene, Desk desk, ListedFunds listed)
 
     public IEnumerable<DepositStatus> SurelyFrozen(string address, Asset asset) =>
         from history in At(address, asset)
-        where history[^1] is { Kind: ReviewDecision.Freeze, Acknowledged: not null }
+        let since = history.Skip(history.FindLastIndex(decision => decision.Kind == ReviewDecision.Clear) + 1)
+        where since.Any(decision => decision is { Kind: ReviewDecision.Freeze, Acknowledged: not null })
         select history[^1].Deposit;
 
     /// <summary>Only the quorum takes a refusal or a block back.</summary>

@@ -14,7 +14,6 @@ internal sealed class Books(Desk desk)
 
     private readonly HashSet<string> _handled = [];
     private readonly Dictionary<string, GridEvent> _newest = [];
-    private readonly HashSet<string> _misordered = [];
     private readonly Dictionary<string, DepositStatus> _credited = [];
 
     /// <summary>Tells of each <c>deposit.final</c>.</summary>
@@ -29,11 +28,7 @@ internal sealed class Books(Desk desk)
     public decimal CreditOf(string address, Asset asset) =>
         _credited.Values.Where(one => one.Address == address && one.Asset == asset.Symbol).Sum(one => Asset.Parse(one.Amount));
 
-    public bool IsCredited(string deposit) => _credited.ContainsKey(deposit);
-
-    /// <summary>Also true where versions went back, which was reported then.</summary>
-    public bool MayBeLocked(string deposit) =>
-        _misordered.Contains(deposit) || _newest.GetValueOrDefault(deposit)?.Data.Deposit!.State == DepositStates.Frozen;
+    public bool IsLocked(string deposit) => _newest.GetValueOrDefault(deposit)?.Data.Deposit!.State == DepositStates.Frozen;
 
     public void Handle(GridEvent news)
     {
@@ -89,7 +84,6 @@ internal sealed class Books(Desk desk)
         }
         else if (news.Timestamp > known.Timestamp && deposit.State != known.Data.Deposit!.State)
         {
-            _misordered.Add(deposit.Id);
             World.Break(Promise.VersionsRise, $"{news.Type} has version {news.Version}, after {known.Type} with {known.Version}");
         }
     }

@@ -1,8 +1,12 @@
+using System.Globalization;
+
 namespace VaultGrid.Simulation;
 
 /// <summary>The backend's speed-ups and cancellations.</summary>
 internal sealed class Replacements(Desk desk, DeskModel model, Signatures signatures)
 {
+    private static readonly string HigherCeiling = DeskRules.MaxFee.ToString(CultureInfo.InvariantCulture);
+
     private IWallet Wallet => desk.Grid.Wallet;
 
     private World World => desk.World;
@@ -44,7 +48,9 @@ internal sealed class Replacements(Desk desk, DeskModel model, Signatures signat
 
     private async Task CancelOrFreeAccountAsync(Withdrawal one)
     {
-        var payment = await Wallet.CancelAsync(one.Account.Name, one.Id, new(), default).OrSetback();
+        // A ceiling above the payment's takes a new own call.
+        var ceiling = one.IsOwnCall && World.Dice.For($"{one.Id} ceiling").OneIn(2) ? HigherCeiling : null;
+        var payment = await Wallet.CancelAsync(one.Account.Name, one.Id, new() { FeeCeiling = ceiling }, default).OrSetback();
         var refusal = await signatures.AuthoriseAsync(one, payment);
         if (refusal?.Code != RefusalCode.PolicyRules)
             return;

@@ -16,7 +16,9 @@ internal sealed class Signatures(Desk desk)
     {
         if (payment.RequestId is { } request)
         {
-            if (payment.Transactions[^1].Hash is null && !one.AwaitsApprovers(desk.World.Now))
+            // The request that an own call's replacement names is that call, unless the quorum was asked.
+            var isForPeople = !one.IsOwnCall || payment.Reason?.Kind == ReasonKind.ApprovalsMissing;
+            if (isForPeople && payment.Transactions[^1].Hash is null && !one.AwaitsApprovers(desk.World.Now))
                 await ApproveAsync(one, request);
             return null;
         }

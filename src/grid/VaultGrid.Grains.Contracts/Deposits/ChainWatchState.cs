@@ -22,7 +22,7 @@ public sealed record ChainWatchState
     [Id(3)]
     public required ulong Final { get; init; }
 
-    /// <summary>The last <see cref="Movement.Sequence"/> that was given out.</summary>
+    /// <summary>The last <see cref="Movement.Sequence"/>. It follows the clock, so it goes on growing after a restore.</summary>
     [Id(4)]
     public long Sequence { get; init; }
 

@@ -137,16 +137,18 @@ public sealed record Movement
     [Id(30), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public UInt256? BalanceAfter { get; init; }
 
-    /// <summary>Of a deposit that is or was frozen; else null.</summary>
+    /// <summary>Of a deposit on which a reviewer or administrator has decided; else null.</summary>
     [Id(31), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public DepositFreeze? Freeze { get; init; }
 
     /// <summary>Who paid a deposit, as far as the chain tells.</summary>
     public IReadOnlyList<string> AllSenders() => Senders?.Where(sender => sender != "").ToList() ?? (Party is null ? [] : [Party]);
 
-    /// <summary>The account that pays from its address: a hidden one, unless that is the account's own or its chain has coins.</summary>
+    /// <summary>The account that can return it: a hidden one while it lies on a deposit address of a chain without coins.</summary>
     public string Payer() =>
-        Reference is null || Coin is not null ? Account : WalletNames.OfDepositAddress(Account, DerivationPath.Parse(Path).Value.Steps[^1]);
+        Reference is null || Coin is not null || Freeze is { IsSwept: true }
+            ? Account
+            : WalletNames.OfDepositAddress(Account, DerivationPath.Parse(Path).Value.Steps[^1]);
 
     /// <summary>True for a deposit that is seen without a hold. If its key has deposits screened, it gets one once it is final.</summary>
     public bool AwaitsHold() => this is { Kind: MovementKind.Deposit, State: MovementState.Seen, Screening: null };

@@ -50,4 +50,8 @@ public sealed record AlarmNotice([property: Id(0)] string Kind, [property: Id(1)
     /// <summary>The key that it concerns.</summary>
     [Id(4)]
     public Hash256? Key { get; init; }
+
+    /// <summary>For a database that went back: the account's last change that it still had.</summary>
+    [Id(5), Droppable]
+    public DateTimeOffset? Since { get; init; }
 }

@@ -29,8 +29,11 @@ public sealed record Screening(
     /// <summary>True while nothing may leave.</summary>
     public bool Holds() => State is ScreeningState.Waiting or ScreeningState.Refused or ScreeningState.Blocked or ScreeningState.Frozen;
 
-    /// <summary>The verdict that has refused it, if one has.</summary>
-    public GivenVerdict? Refuser() => Verdicts.FirstOrDefault(verdict => !verdict.Clears);
+    /// <summary>True for a deposit that has been held since a freeze, also once it is refused or blocked.</summary>
+    public bool IsFrozen() => Holds() && Verdicts is [{ Measure: DepositMeasure.Freeze }, ..];
+
+    /// <summary>The verdict that has refused it, or else frozen it, if one has.</summary>
+    public GivenVerdict? Refuser() => Verdicts.Where(verdict => !verdict.Clears).MinBy(verdict => verdict.Measure == DepositMeasure.Freeze);
 }
 
 /// <summary>A signed verdict.</summary>

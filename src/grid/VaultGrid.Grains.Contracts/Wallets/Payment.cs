@@ -224,6 +224,10 @@ public sealed record Payment
     /// <summary>The newest transaction that is signed.</summary>
     public PaymentVersion? LastSigned() => Versions.LastOrDefault(version => version.Hash is not null);
 
+    /// <summary>True for a replacement that an own call of this payment covers.</summary>
+    public bool IsUnderOwnCall(PaymentVersion version) =>
+        version is { ApprovedIn: { } call } && Versions.Any(signed => signed.CoveringCall == call);
+
     /// <summary>The same without transactions' and requests' bytes: for listings, and once it is dropped.</summary>
     public Payment WithoutBytes() =>
         this with
@@ -283,6 +287,10 @@ public sealed record PaymentVersion
     /// <summary>True where enclaves were asked to sign it, and their answer did not arrive.</summary>
     [Id(11)]
     public bool MayBeSigned { get; init; }
+
+    /// <summary>The id under which the own call that signed it is filed, if that call covers replacements.</summary>
+    [Id(12), Droppable]
+    public RequestId? CoveringCall { get; init; }
 }
 
 /// <summary>An amount that left the account or came to it.</summary>

@@ -36,6 +36,8 @@ internal sealed class ScreeningBridgeGrain(
 
     public Task<Answer<ScreeningCase>> AnswerAsync(Hash256 key, Hash256 sheet, GivenVerdict verdict, CancellationToken cancellationToken) =>
         admission.RunAsync<ScreeningCase>(Door, async () =>
-            await GrainFactory.NoteFreezeAsync(await verdicts.TakeAsync(key, sheet, verdict, cancellationToken))
+            (await verdicts.TakeAsync(key, sheet, verdict, cancellationToken)).Is(out var judged, out var refusal)
+                ? await GrainFactory.AwaitLedgerAsync(judged)
+                : refusal
         );
 }

@@ -9,9 +9,9 @@ internal static class NodeAlarms
     {
         var known = before?.Alarms ?? [];
         foreach (var alarm in after.Alarms.Where(alarm => !known.Any(old => IsAboutSame(old, alarm) && old.Count >= alarm.Count)))
-            yield return NewEvent.AlarmRaised(null, now.ToUnixTimeMilliseconds(), now, NoticeOf(after.Node, alarm));
+            yield return NewEvent.AlarmRaised(null, now, NoticeOf(after.Node, alarm));
         foreach (var alarm in known.Where(old => !after.Alarms.Any(alarm => IsAboutSame(old, alarm))))
-            yield return NewEvent.AlarmCleared(null, now.ToUnixTimeMilliseconds(), now, NoticeOf(after.Node, alarm));
+            yield return NewEvent.AlarmCleared(null, now, NoticeOf(after.Node, alarm));
     }
 
     private static bool IsAboutSame(AlarmReport one, AlarmReport other) => one.Key == other.Key && one.Nodes.SequenceEqual(other.Nodes);

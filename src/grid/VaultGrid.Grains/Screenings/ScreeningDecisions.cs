@@ -31,9 +31,12 @@ internal static class ScreeningDecisions
             _ when IsOfAdmin(verdict) => screening.Holds(),
             { Measure: DepositMeasure.Block } => screening.State is ScreeningState.Waiting or ScreeningState.Refused,
             { Measure: DepositMeasure.Freeze } => screening.State is ScreeningState.Cleared or ScreeningState.Released,
-            { IsReview: true, Clears: true } => screening.State is ScreeningState.Waiting or ScreeningState.Frozen,
+            { IsReview: true } => screening.State is ScreeningState.Waiting or ScreeningState.Frozen,
             _ => screening.State == ScreeningState.Waiting && screening.Verdicts.All(other => other.By != verdict.By),
         };
+
+    /// <summary>True for the verdict of a reviewer or an administrator, which nobody would give again by themselves.</summary>
+    public static bool IsOfPerson(this GivenVerdict verdict) => verdict.IsReview || IsOfAdmin(verdict);
 
     /// <summary>A screening that begins anew, with the verdicts of the one before as its history.</summary>
     public static Screening After(this Screening screening, Screening? before) =>

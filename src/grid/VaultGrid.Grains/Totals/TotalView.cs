@@ -43,6 +43,27 @@ internal sealed class TotalView
     /// <summary>The limit less what is spent.</summary>
     public UInt256 Left => Limit.Most.TrySubtract(SpentAt(Now), out var left) ? left : UInt256.Zero;
 
+    /// <summary>The most that every holder that answered would admit without the others.</summary>
+    public UInt256 LeastRoomAlone => _counts.Min(one => one.Count.RoomAlone(Now));
+
+    /// <summary>How often an amount weighs that not all holders count.</summary>
+    public uint Parts => _counts.Max(one => one.Count.Parts);
+
+    /// <summary>The room that pooling would give the fullest holder; null for a dealt key, which doesn't pool.</summary>
+    public UInt256? Unpooled
+    {
+        get
+        {
+            var (pooled, stated) = (
+                _settled.Room(Now) ?? 0,
+                (_settled with { Counts = [.. _counts.Select(one => one.Count)] }).Room(Now) ?? 0
+            );
+            return IsDealt ? null
+                : pooled.TrySubtract(stated, out var gain) ? gain
+                : UInt256.Zero;
+        }
+    }
+
     /// <summary>The times at which more may be free, in order.</summary>
     public List<DateTimeOffset> Changes =>
         field ??= [

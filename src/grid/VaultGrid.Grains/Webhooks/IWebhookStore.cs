@@ -31,6 +31,6 @@ public interface IWebhookStore
         CancellationToken cancellationToken
     );
 
-    /// <summary>Makes one event's delivery due, or all that failed. False where there is none.</summary>
+    /// <summary>Makes one event's delivery due, or all whose last try failed. False where there is none.</summary>
     Task<bool> ResendAsync(Webhook webhook, string? eventId, DateTimeOffset now);
 }

@@ -11,13 +11,13 @@ public static class WebhookAlarms
     public static NewEvent Raised(Webhook webhook, string why, DateTimeOffset now)
     {
         ArgumentNullException.ThrowIfNull(webhook);
-        return NewEvent.AlarmRaised(null, webhook.Version + 1, now, new(Kind, $"the webhook '{webhook.Name}' is disabled: {why}"));
+        return NewEvent.AlarmRaised(null, now, new(Kind, $"the webhook '{webhook.Name}' is disabled: {why}"));
     }
 
     /// <summary>The event for a webhook that is being enabled.</summary>
     public static NewEvent Cleared(Webhook webhook, DateTimeOffset now)
     {
         ArgumentNullException.ThrowIfNull(webhook);
-        return NewEvent.AlarmCleared(null, webhook.Version + 1, now, new(Kind, $"the webhook '{webhook.Name}' is enabled"));
+        return NewEvent.AlarmCleared(null, now, new(Kind, $"the webhook '{webhook.Name}' is enabled"));
     }
 }

@@ -43,12 +43,16 @@ internal static class EventRows
         var body = EventAudience.IsOfRequest(audience)
             ? new EventBody { Request = serializer.Deserialize<RequestReport>(record) }
             : serializer.Deserialize<EventBody>(record);
+        var occurred = new DateTimeOffset(row.GetInt64(6), TimeSpan.Zero);
+
+        // A request's stored version counts the writes of its row, and would go back with the database.
+        var version = row.GetInt64(5) + (EventAudience.IsOfRequest(audience) ? occurred.ToUnixTimeMilliseconds() : 0);
         return new FeedEvent(
             FeedCursor.Of(row).ToString(),
             row.GetString(2),
             row.GetString(3),
-            new DateTimeOffset(row.GetInt64(6), TimeSpan.Zero),
-            row.GetInt64(5),
+            occurred,
+            version,
             EventAudience.AccountOf(audience),
             audience,
             body ?? throw new InvalidOperationException("A row of the feed is empty.")

@@ -166,7 +166,7 @@ internal sealed class DepositRows(IGrainStorageSerializer serializer)
             ("@spent_in", (long?)movement.SpentIn ?? -1),
             ("@span", (long?)movement.Span?.Through ?? -1),
             ("@screening", NameOf(movement.Screening)),
-            ("@hold", HoldOf(movement.Screening?.State)),
+            ("@hold", HoldOf(movement.Screening?.IsFrozen() is true ? ScreeningState.Frozen : movement.Screening?.State)),
             ("@swept", movement.Freeze is { IsSwept: true }),
             Record(movement)
         );

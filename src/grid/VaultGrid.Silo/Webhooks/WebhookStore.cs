@@ -110,7 +110,7 @@ internal sealed class WebhookStore(ISqlTables tables, IGrainStorageSerializer se
             new(
                 $"""
                 UPDATE webhook_delivery SET state = @pending, tries = 0, due = @now
-                WHERE webhook = @id AND {(eventId is null ? "state" : "event")} = @which
+                WHERE webhook = @id AND {(eventId is null ? "(state = @which OR (state = @pending AND tries > 0))" : "event = @which")}
                 """,
                 ("@pending", (int)DeliveryState.Pending),
                 ("@now", now.UtcTicks),

@@ -3,7 +3,11 @@ using VaultGrid.Client;
 namespace VaultGrid.Cli.Webhooks;
 
 internal sealed class WebhookResendCommand()
-    : LeafCommand("resend", "Deliver the events that were given up again, or a single event", "vaultgrid webhook resend ledger")
+    : LeafCommand(
+        "resend",
+        "Deliver the events that were given up or wait for a retry now, or a single event",
+        "vaultgrid webhook resend ledger"
+    )
 {
     private readonly Argument<string> _name = WebhookCommands.Name();
     private readonly Option<string?> _event = Inputs.Optional("--event ID", "Only this event, whether the event arrived or not");

@@ -88,10 +88,10 @@ internal static class DepositMapping
     private static string NameOf(Movement deposit) =>
         (deposit.State, deposit.Screening?.State) switch
         {
+            (MovementState.Final, _) when deposit.Screening?.IsFrozen() is true => DepositStates.Frozen,
             (MovementState.Final, ScreeningState.Waiting or ScreeningState.Refused) => DepositStates.Held,
             (MovementState.Final, ScreeningState.Returned) => DepositStates.Returned,
             (MovementState.Final, ScreeningState.Blocked) => DepositStates.Blocked,
-            (MovementState.Final, ScreeningState.Frozen) => DepositStates.Frozen,
             _ => DepositStates.All.Single(name => StateOf(name) == deposit.State),
         };
 

@@ -48,10 +48,13 @@ internal static partial class Mapping
     [MapperRequiredMapping(RequiredMappingStrategy.Target)]
     private static partial PayoutStatus PayoutOf(PaymentStatus payment);
 
-    // Administrators approve a payout's batch, and not its item.
+    // Administrators approve a payout's batch, and not its item. An own call is named only while it is to sign a replacement.
     private static RequestId? RequestOf(Payment payment)
     {
-        var request = payment.Versions[^1].ApprovedIn ?? payment.Versions[^1].RequestId;
+        var last = payment.Versions[^1];
+        if (last.Hash is not null && payment.IsUnderOwnCall(last))
+            return null;
+        var request = last.ApprovedIn ?? last.RequestId;
         return payment.Batch is { } batch && request == payment.Versions[0].RequestId ? batch.Request : request;
     }
 

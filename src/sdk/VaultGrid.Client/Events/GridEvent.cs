@@ -65,6 +65,9 @@ public sealed record AlarmStatus
     /// <summary>The chain that it concerns.</summary>
     public string? Chain { get; init; }
 
+    /// <summary>For the kind <c>database</c>: the account may have forgotten what it acknowledged after this time.</summary>
+    public DateTimeOffset? Since { get; init; }
+
     /// <summary>The node that raised it.</summary>
     public NodeId? Node { get; init; }
 

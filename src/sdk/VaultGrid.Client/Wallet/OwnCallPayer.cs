@@ -13,6 +13,9 @@ public sealed class OwnCallPayer
     // By so short a life the wallet knows an order that is to be signed at once. It frees one that holds later payments up.
     private static readonly TimeSpan Life = TimeSpan.FromMinutes(10);
 
+    // As long as approvals cover speed-ups and a cancellation.
+    private static readonly TimeSpan ReplacementsLife = TimeSpan.FromDays(1);
+
     // Enough for a screener that answers by itself.
     private static readonly TimeSpan ScreenersPatience = TimeSpan.FromSeconds(5),
         ScreeningPoll = TimeSpan.FromMilliseconds(100);
@@ -38,6 +41,9 @@ public sealed class OwnCallPayer
     internal KeyPolicy Policy => _policy;
 
     internal TokenBook Tokens => _policy.Rules?.Book ?? TokenBook.BuiltIn;
+
+    /// <summary>Is shown the id and the unsigned transaction of each order before a call is made for it, and may forbid that.</summary>
+    internal Func<string, ReadOnlyMemory<byte>, CancellationToken, Task<Refusal?>>? Guard { get; private init; }
 
     /// <summary>Looks an account and its key up.</summary>
     public static async Task<Outcome<OwnCallPayer>> OpenAsync(
@@ -121,8 +127,9 @@ public sealed class OwnCallPayer
     }
 
     /// <summary>
-    /// Orders a payment and signs it. After any failure, repeat it with the same order. One that the rules refuse gives its nonce and its
-    /// id back. One that still waits for screening after five seconds is answered <c>unsigned</c>: repeat it once it is cleared.
+    /// Orders a payment and signs it, by a call that also covers its speed-ups and its cancellation for a day, up to its fee ceiling.
+    /// After any failure, repeat it with the same order. One that the rules refuse keeps neither a nonce nor its id.
+    /// One that still waits for screening after five seconds is answered <c>unsigned</c>: repeat it once it is cleared.
     /// </summary>
     public async Task<Outcome<PaymentStatus>> PayAsync(PaymentOrder order, CancellationToken cancellationToken)
     {
@@ -165,6 +172,9 @@ public sealed class OwnCallPayer
         return signed;
     }
 
+    internal OwnCallPayer GuardedBy(Func<string, ReadOnlyMemory<byte>, CancellationToken, Task<Refusal?>> guard) =>
+        new(_grid, _identity, _account, _policy, _verifier) { Guard = guard };
+
     /// <summary>Signs; a payment whose first transaction is refused gives its nonce and its id back.</summary>
     internal async Task<Outcome<PaymentStatus>> SignOrFreeAsync(
         WalletAccountStatus from,
@@ -197,8 +207,37 @@ public sealed class OwnCallPayer
             return refusal;
         if (order is not null && await CheckNameAsync(order.To, payment.To, cancellationToken).ConfigureAwait(false) is { } misnamed)
             return misnamed;
+        if (
+            order is not null
+            && Guard is not null
+            && await Guard(order.Id, transaction, cancellationToken).ConfigureAwait(false) is { } barred
+        )
+            return barred;
         var gaps = order is { FillGaps: true } && payeePath is null ? PaymentCheck.GapsOf(Family, payment, order) : null;
         asked = asked with { Subject = asked.Subject with { PayeePath = payeePath }, Gaps = gaps };
+
+        // A sweeper checks the deposits again before each replacement, so its call covers none.
+        var mayCover = payeePath is null && payment.Sweep is null;
+        var replacements =
+            mayCover && PaymentCheck.CeilingOf(Family, payment, order) is { } ceiling
+                ? new ReplacementTerms(ceiling, _time.GetUtcNow() + ReplacementsLife)
+                : null;
+        var signed = await CallAsync(asked with { Replacements = replacements }, transaction, cancellationToken).ConfigureAwait(false);
+
+        // Silos and enclaves up to 0.5.0 can't read a call that covers replacements.
+        if (replacements is not null && signed.Refusal?.Code == RefusalCode.CallMalformed)
+            signed = await CallAsync(asked, transaction, cancellationToken).ConfigureAwait(false);
+        if (!signed.Is(out var submission, out refusal))
+            return refusal;
+        return await _grid.Wallet.SubmitSignedAsync(from.Name, payment.Id, submission, cancellationToken).ConfigureAwait(false);
+    }
+
+    private async Task<Outcome<SignedPayment>> CallAsync(
+        SubjectParameters asked,
+        ReadOnlyMemory<byte> transaction,
+        CancellationToken cancellationToken
+    )
+    {
         RequestSubmission? call = null;
         var executed = await CallAgain
             .AskAsync(
@@ -211,17 +250,18 @@ public sealed class OwnCallPayer
                 cancellationToken
             )
             .ConfigureAwait(false);
-        if (!executed.Is(out var status, out refusal))
+        if (!executed.Is(out var status, out var refusal))
             return refusal;
         var signed = new SignedPayment(status.SignedTransaction ?? default);
-        if (gaps is not null)
-            signed = signed with { Call = call!.Request };
-        return await _grid.Wallet.SubmitSignedAsync(from.Name, payment.Id, signed, cancellationToken).ConfigureAwait(false);
+        return asked is { Gaps: null, Replacements: null } ? signed : signed with { Call = call!.Request };
     }
 
-    // A freeze can last for days, so nothing is left waiting for its end either.
+    // A freeze or a doubt about an earlier transaction can last for days, so nothing is left waiting for its end either.
     private static bool IsRefusedForLong(Refusal? refusal) =>
-        refusal is { Hold: SigningHold.Blocked or SigningHold.Final } or { Code: RefusalCode.KeyFrozen };
+        refusal
+            is { Hold: SigningHold.Blocked or SigningHold.Final }
+                or { Code: RefusalCode.KeyFrozen }
+                or { Reason.Kind: ReasonKind.PossiblyPaid };
 
     // The wallet looks a name up. Payees change while a payer lives, so the policy of today says whether it did so truly.
     private async Task<Refusal?> CheckNameAsync(string to, string shownTo, CancellationToken cancellationToken)

@@ -1,3 +1,4 @@
+using VaultGrid.Crypto.Ethereum;
 using VaultGrid.Model.Effects;
 using static VaultGrid.Client.OrderedTransfer;
 
@@ -103,12 +104,14 @@ internal static class PaymentCheck
     {
         if (payment.Gaps is not { Nonces.Count: > 0 and <= NonceGaps.Limit } gaps || gaps.Until < DateTimeOffset.UnixEpoch)
             return null;
-        return
-            UnitsOf(gaps.Fee, family.CoinDecimals) is { } fee
-            && UnitsOf(order.FeeCeiling ?? payment.FeeCeiling, family.CoinDecimals) is { } ceiling
+        return UnitsOf(gaps.Fee, family.CoinDecimals) is { } fee && CeilingOf(family, payment, order) is { } ceiling
             ? new NonceGaps(gaps.Nonces.Select(nonce => (ulong)nonce), fee < ceiling ? fee : ceiling, gaps.Until)
             : null;
     }
+
+    /// <summary>The order's fee ceiling, or else the grid's.</summary>
+    public static UInt256? CeilingOf(ChainFamily family, PaymentStatus payment, PaymentOrder? order) =>
+        UnitsOf(order?.FeeCeiling ?? payment.FeeCeiling, family.CoinDecimals);
 
     // Of a token that nobody approved, only the digits of the amount can be compared. It must not be a known one in disguise.
     private static List<Token> TokensOf(OrderedTransfer wanted, SigningReading reading, TokenBook tokens)

@@ -34,8 +34,8 @@ public sealed record PaymentOrder
     public string? FeeCeiling { get; init; }
 
     /// <summary>
-    /// True has the wallet speed it up by itself while it offers too little, below the ceiling and with room to cancel. Where the caller
-    /// signs, each replacement waits for its signature.
+    /// True has the wallet speed it up by itself while it offers too little, below the ceiling and with room to cancel. A replacement
+    /// that neither approvals nor an own call cover waits for its caller's signature.
     /// </summary>
     public bool? RaiseFees { get; init; }
 
@@ -104,7 +104,7 @@ public sealed record ReplacementOrder
 /// <param name="Transaction">The signed Ethereum transaction as nodes take it; in Bitcoin the signed PSBT or the whole transaction.</param>
 public sealed record SignedPayment(ReadOnlyMemory<byte> Transaction)
 {
-    /// <summary>The own call that had it signed, if that names <see cref="PaymentStatus.Gaps"/>. The wallet fills them under it.</summary>
+    /// <summary>The own call that had it signed, if that covers replacements or <see cref="PaymentStatus.Gaps"/>.</summary>
     public ReadOnlyMemory<byte>? Call { get; init; }
 
     /// <summary>

@@ -144,4 +144,9 @@ public sealed record Refilled(
     [property: Id(0)] DateTimeOffset Noticed,
     [property: Id(1)] RecoveredAccountReport Counts,
     [property: Id(2)] bool IsComplete
-);
+)
+{
+    /// <summary>The account's last change that the database still had; null where it had none.</summary>
+    [Id(3), Droppable]
+    public DateTimeOffset? Since { get; init; }
+}

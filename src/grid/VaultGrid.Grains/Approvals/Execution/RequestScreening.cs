@@ -100,9 +100,10 @@ internal sealed class RequestScreening(IGrainFactory grains, ScreeningDesk scree
 
         if (!SigningReader.Read(subject, sign.Path, document.Span, rules.Book).Is(out var reading, out _))
             return null;
-        var sheet = CallDocument.Is(report.Request.Span)
-            ? SweepMark.SheetOfCall(sign.Key, policy, reading)
-            : ScreeningSheet.Of(sign.Key, spent is null ? reading : spent with { Effects = reading.Effects }, stored.Document);
+        var judged = spent is null ? reading : spent with { Effects = reading.Effects };
+        var sheet = OwnCallAnswers.IsOwnCall(sign)
+            ? SweepMark.SheetOfCall(sign.Key, policy, judged)
+            : ScreeningSheet.Of(sign.Key, judged, stored.Document);
         var isSweep = SweepMark.Of(sheet) is not null;
         var screeners = isSweep ? rules.Screeners : [.. rules.Rules.Select(rule => rule.Screener).OfType<string>().Distinct()];
 

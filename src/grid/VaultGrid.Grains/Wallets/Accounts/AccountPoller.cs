@@ -44,6 +44,10 @@ internal sealed class AccountPoller(ActiveAccount account, TimeProvider time)
     public async Task<Refusal?> PollAsync(CancellationToken cancellationToken)
     {
         var isFullPoll = _polls++ % PollsPerFullPoll == 0;
+
+        // A database that went back may have lost unsigned orders, of which no ledger knows, and their callers must hear that.
+        if (isFullPoll && State.Open.Any(payment => payment.State == PaymentState.AwaitsSignature))
+            await State.EnsureCurrentAsync();
         if (await account.Ledger.CatchUpAsync() is not null)
             return null;
         if (State.Open.Any(payment => payment.State == PaymentState.AwaitsNode))

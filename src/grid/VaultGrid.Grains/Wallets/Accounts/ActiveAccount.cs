@@ -44,13 +44,14 @@ internal sealed class ActiveAccount
         Tracker = new PaymentTracker(chain, onChain, state, finality, dropper, Sending, terms);
 
         // The components that unblock waiting payments: fee bumps, nonce gap fillers, policy changes and screening verdicts.
-        Replacer = new PaymentReplacer(onChain, state, new FeeReplacementBuilder(chain, onChain, terms, time), dropper, Pipeline);
+        var replacements = new FeeReplacementBuilder(chain, onChain, terms, new CoveringCalls(requests, time), time);
+        Replacer = new PaymentReplacer(onChain, state, replacements, dropper, Pipeline);
         FeeBumper = new FeeBumper(chain, onChain, state, Replacer);
         var fillerWriter = new NonceGapFillerBuilder(chain, onChain, state, terms, held, writer);
         NonceGapFiller = new NonceGapFiller(onChain, state, terms, fillerWriter, nonces, dropper, Pipeline, time);
         Standstill = new StandstillWatch(onChain, state, time);
         Policy = new PolicyWatch(state, terms, dropper, () => NonceGapFiller.IsBackingOff, time);
-        Verdicts = new PaymentScreeningVerdicts(state, terms, screening, nonces, gapOffers, dropper, Barrier, time);
+        Verdicts = new PaymentScreeningVerdicts(state, terms, screening, checks, nonces, gapOffers, dropper, Barrier, time);
         Poller = new AccountPoller(this, time);
 
         // The components that report balances and take orders for single payments.

@@ -43,9 +43,9 @@ internal sealed class DepositReplay(IGrainFactory grains, IWalletStore store, ID
 
     public Task<Refusal?> ReopenSweepAccountAsync(uint index) => Issuer.RecoverPayerAsync(index, Never);
 
-    public Task<List<Movement>> FindLostFreezesAsync(IEnumerable<WalletNote> entries) => deposits.ForgottenFreezesAsync(entries);
+    public Task<List<Movement>> FindLostDecisionsAsync(IEnumerable<WalletNote> entries) => deposits.ForgottenDecisionsAsync(entries);
 
-    public Task<Refusal?> RestoreFreezesAsync(List<Movement> missing) => grains.RestoreFreezesAsync(deposits, missing);
+    public Task<Refusal?> RestoreDecisionsAsync(List<Movement> missing) => grains.RestoreDecisionsAsync(deposits, missing);
 
     public Task UpdateDerivationPathsAsync() => new MovedAddresses(deposits, store, chain, row.Account).RewriteAsync();
 

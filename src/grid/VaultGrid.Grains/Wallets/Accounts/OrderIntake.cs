@@ -45,10 +45,9 @@ internal sealed class OrderIntake(
             return doubt;
         var prepared = await writer.ValidateAndDraftAsync(order, cancellationToken);
 
-        // A caller that built the transaction may have it approved instead.
-        if (prepared.Refusal is null && order is { CallerSigns: true, Transaction.IsEmpty: true, Sweep: null })
+        if (order is { CallerSigns: true, Sweep: null } && prepared.Then(Build).Is(out var trial, out _))
         {
-            if (await checks.BeforeOwnCallOrderAsync(order) is { } unsignable)
+            if (await checks.BeforeOwnCallAsync(trial, cancellationToken) is { } unsignable)
                 prepared = unsignable;
         }
 
@@ -60,7 +59,9 @@ internal sealed class OrderIntake(
 
         if (!prepared.Is(out var build, out var refusal))
             return refusal;
-        return await nonces.AssignAtOrderAsync(order, () => build().Then(WithScreening), cancellationToken);
+        return await nonces.AssignAtOrderAsync(order, () => Build(build), cancellationToken);
+
+        Outcome<Payment> Build(Func<Outcome<Payment>> draft) => draft().Then(WithScreening);
 
         // A caller that built its own transaction signs at once, and that signing call waits for the screener instead.
         Outcome<Payment> WithScreening(Payment payment) =>

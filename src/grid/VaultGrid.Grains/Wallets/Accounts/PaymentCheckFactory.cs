@@ -6,14 +6,13 @@ namespace VaultGrid.Grains.Wallets;
 /// <summary>
 /// The checks of a payment, in order. A waiting payment shows the reason of the first check that refuses. A payment whose nonce is
 /// deferred gets that nonce only when all pass, so that it can be signed and mined at once. For a payment that has its nonce, only the
-/// freeze, the approvals and external transactions are checked here; the attempt to sign meets the rest.
+/// freeze, the approvals, external transactions and its turn at a total are checked here; the attempt to sign meets the rest.
 /// </summary>
 internal sealed class PaymentCheckFactory(
     IGrainFactory grains,
     WalletSigningRequests requests,
     FreezeView freezes,
     DepositGate gate,
-    TotalsPreview totals,
     TimeProvider time
 )
 {
@@ -35,7 +34,7 @@ internal sealed class PaymentCheckFactory(
             // May raise the fee, which the next two checks count.
             new FeeCheck(onChain, terms),
             new FundsCheck(onChain),
-            new SpendingLimitsCheck(requests, onChain, terms, totals),
+            new SpendingLimitsCheck(grains, requests, onChain, terms, time),
             // Last, since a verdict gets stale while a payment waits for anything else.
             new ScreenerCheck(requests, screening),
         ]);

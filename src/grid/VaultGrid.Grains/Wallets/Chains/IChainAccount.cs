@@ -74,6 +74,9 @@ internal sealed record Transfer(string To, Asset Asset, UInt256? Amount, ReadOnl
     /// <summary>The refused deposit that it pays out, less a fee in the same asset.</summary>
     public Movement? Returns { get; init; }
 
+    /// <summary>Bitcoin: how much it may take of what the account must keep for frozen deposits whose own coins are spent.</summary>
+    public UInt256 Owed { get; init; }
+
     /// <summary>In Bitcoin, the exact amounts that the same transaction pays besides.</summary>
     public IReadOnlyList<Transfer> Others { get; init; } = [];
 

@@ -50,7 +50,8 @@ public sealed class WatchChange(ChainWatchState before, DateTimeOffset now)
     /// <summary>Records a change that leaves the movement's state as it is.</summary>
     internal Movement Amend(Movement movement)
     {
-        State = State with { Sequence = State.Sequence + 1 };
+        // In microseconds, so that no rate of changes runs ahead of the clock.
+        State = State with { Sequence = Math.Max(State.Sequence + 1, 1000 * now.ToUnixTimeMilliseconds()) };
         var numbered = movement.Number == 0 ? movement with { Number = State.Sequence, Seen = now } : movement;
         _movements.Add(numbered with { Sequence = State.Sequence });
         return _movements[^1];
@@ -89,23 +90,23 @@ public sealed class WatchChange(ChainWatchState before, DateTimeOffset now)
     internal void KeepSource(string hash, byte[] transaction) => _sources[hash] = transaction;
 
     internal void Raise(string kind, string detail) =>
-        _events.Add(NewEvent.AlarmRaised(null, State.Version, now, new AlarmNotice(kind, detail) { Chain = State.Chain }));
+        _events.Add(NewEvent.AlarmRaised(null, now, new AlarmNotice(kind, detail) { Chain = State.Chain }));
 
     internal void Clear(string kind, string detail) =>
-        _events.Add(NewEvent.AlarmCleared(null, State.Version, now, new AlarmNotice(kind, detail) { Chain = State.Chain }));
+        _events.Add(NewEvent.AlarmCleared(null, now, new AlarmNotice(kind, detail) { Chain = State.Chain }));
 
     /// <summary>Holds an account's deposits of a token, in the place of an earlier hold of them, and raises its alarm.</summary>
     internal void Hold(TokenHold hold)
     {
         State = State with { Holds = [.. HoldsBeside(hold), hold] };
-        _events.Add(NewEvent.AlarmRaised(hold.Account, State.Version, now, new(DecimalsAlarm, hold.Detail) { Chain = State.Chain }));
+        _events.Add(NewEvent.AlarmRaised(hold.Account, now, new(DecimalsAlarm, hold.Detail) { Chain = State.Chain }));
     }
 
     internal void EndHold(TokenHold hold)
     {
         State = State with { Holds = HoldsBeside(hold) is [_, ..] others ? others : null };
         var notice = new AlarmNotice(DecimalsAlarm, $"the held deposits of {hold.Token.Symbol} are released") { Chain = State.Chain };
-        _events.Add(NewEvent.AlarmCleared(hold.Account, State.Version, now, notice));
+        _events.Add(NewEvent.AlarmCleared(hold.Account, now, notice));
     }
 
     /// <summary>Keeps the hash of a block below the tip, unless its height has one.</summary>
@@ -142,7 +143,7 @@ public sealed class WatchChange(ChainWatchState before, DateTimeOffset now)
 
     /// <summary>Tells an account that the balances and the books of its addresses disagree.</summary>
     internal void Withhold(string account, string detail) =>
-        _events.Add(NewEvent.AlarmRaised(account, State.Version, now, new(BalanceAlarm, detail) { Chain = State.Chain }));
+        _events.Add(NewEvent.AlarmRaised(account, now, new(BalanceAlarm, detail) { Chain = State.Chain }));
 
     // Programs credit on deposit.final, so a held deposit has that only once it is cleared.
     private Movement Announce(Movement movement, string? type = null)

@@ -23,6 +23,9 @@ internal static class StandstillText
         var (reason, payment) = (blocker.WaitReason(), $"{account.Name} {blocker.Id}");
         if (reason?.Kind == ReasonKind.PossiblyPaid)
             return $"which may have been paid: see 'vaultgrid wallet strangers {account.Name}'";
+        if (reason?.Kind == ReasonKind.Frozen && blocker.Pending() is { } replacement && blocker.IsUnderOwnCall(replacement))
+            return "whose replacement a freeze holds up: have the quorum lift the freeze, or if only the client is frozen, "
+                + $"run 'vaultgrid wallet {(replacement.Cancels ? "cancel" : "speed-up")} {payment} --by-quorum'";
         if (reason?.Kind == ReasonKind.Frozen)
             return "which a freeze holds up: have the quorum lift the freeze";
         if (reason?.Kind == ReasonKind.InsufficientFunds)
@@ -40,12 +43,15 @@ internal static class StandstillText
         if (!NeedsHigherFee(blocker))
             return $"which is held up ({reason?.Name}): 'vaultgrid wallet status {payment}' says what it needs";
 
-        // Whoever reads the alarm need not be the client whose own call signed the payment.
-        var isOwnCall = account.Key is not null && blocker.Versions.All(version => version.RequestId is null);
+        var needsQuorum = account.Key is not null && NeedsNewOwnCall(blocker);
         var subject = blocker.LastSigned()!.Cancels ? "whose cancellation" : "which";
-        return $"{subject} no block takes: run 'vaultgrid wallet speed-up {payment}{(isOwnCall ? " --by-quorum" : "")}', "
+        return $"{subject} no block takes: run 'vaultgrid wallet speed-up {payment}{(needsQuorum ? " --by-quorum" : "")}', "
             + "with a higher --fee-ceiling if the command asks for one";
     }
+
+    // Whoever reads the alarm need not be the client that could make such a call.
+    private static bool NeedsNewOwnCall(Payment payment) =>
+        payment.Pending() is { RequestId: null } || payment.Versions.All(version => version is { RequestId: null, CoveringCall: null });
 
     private static bool NeedsHigherFee(Payment payment) =>
         payment.CanBeSent()

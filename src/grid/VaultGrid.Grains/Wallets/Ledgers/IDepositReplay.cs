@@ -1,7 +1,7 @@
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>
-/// The ledger's access to an account's deposit addresses and frozen deposits in the database: to copy, check and restore them.
+/// The ledger's access to an account's deposit addresses and decided deposits in the database: to copy, check and restore them.
 /// </summary>
 internal interface IDepositReplay
 {
@@ -28,10 +28,10 @@ internal interface IDepositReplay
     /// <summary>Opens the hidden account that sweeps the deposit address with this derivation index, unless it exists.</summary>
     Task<Refusal?> ReopenSweepAccountAsync(uint index);
 
-    /// <summary>The deposits whose freeze state is newer in the ledger entries than in the database.</summary>
-    Task<List<Movement>> FindLostFreezesAsync(IEnumerable<WalletNote> entries);
+    /// <summary>The deposits on which a decision is newer in the ledger entries than in the database.</summary>
+    Task<List<Movement>> FindLostDecisionsAsync(IEnumerable<WalletNote> entries);
 
-    Task<Refusal?> RestoreFreezesAsync(List<Movement> missing);
+    Task<Refusal?> RestoreDecisionsAsync(List<Movement> missing);
 
     /// <summary>Gives the deposit addresses their derivation paths under the account's new key.</summary>
     Task UpdateDerivationPathsAsync();

@@ -89,23 +89,25 @@ internal sealed class LedgerEntryApplier(
             if (!await row.SaveReplicaAsync(replica))
                 return LedgerRefusals.Stale;
             var countBefore = replica.State.Refilled;
-            var freezes = await deposits.FindLostFreezesAsync(entries);
-            var refusal = await RestoreDepositRowsAsync(entries, freezes, replica);
+            var decisions = await deposits.FindLostDecisionsAsync(entries);
+            var refusal = await RestoreDepositRowsAsync(entries, decisions, replica);
             if (refusal is not null && (refusal.Code.IsRetriable() || !acceptsLoss))
                 return LedgerRefusals.AddressesNotRestored(row.Account.Name, refusal);
-            var hasRestoredFreezes = freezes.Count > 0 && refusal is null;
-            if (replica.State.Refilled == countBefore && !hasRestoredFreezes)
+            var hasRestoredDecisions = decisions.Count > 0 && refusal is null;
+            if (hasRestoredDecisions)
+                replica.MarkDatabaseWentBack(row.Account.Name, time.GetUtcNow());
+            if (replica.State.Refilled == countBefore && !hasRestoredDecisions)
                 return null;
         }
     }
 
-    private async Task<Refusal?> RestoreDepositRowsAsync(List<WalletNote> entries, List<Movement> freezes, LedgerReplica replica)
+    private async Task<Refusal?> RestoreDepositRowsAsync(List<WalletNote> entries, List<Movement> decisions, LedgerReplica replica)
     {
         if (await RestoreAddressesAsync([.. entries.OfType<AddressNote>()], replica) is { } addressFailure)
             return addressFailure;
         if (await RestoreSweepsAsync(entries, replica) is { } sweepFailure)
             return sweepFailure;
-        return await deposits.RestoreFreezesAsync(freezes);
+        return await deposits.RestoreDecisionsAsync(decisions);
     }
 
     private async Task<Refusal?> RestoreAddressesAsync(List<AddressNote> entries, LedgerReplica replica)

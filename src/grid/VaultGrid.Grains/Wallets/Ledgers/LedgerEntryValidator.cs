@@ -33,7 +33,7 @@ internal sealed class LedgerEntryValidator(IWalletStore store, IDepositReplay de
         if (addresses.ExceptBy(issued.Select(AssignmentOf), AssignmentOf).Any())
             return false;
 
-        if ((await deposits.FindLostFreezesAsync(entries)).Count > 0)
+        if ((await deposits.FindLostDecisionsAsync(entries)).Count > 0)
             return false;
 
         // The database reads above count only if the database was not rolled back meanwhile.

@@ -27,6 +27,9 @@ internal static class PaymentPhases
     /// <summary>True for a payment that its caller is to sign, and that gets its nonce only after screening.</summary>
     public static bool AwaitsNonceAfterScreening(this Payment payment) => payment.Phase() is Inquiring or AwaitsRepetition;
 
+    /// <summary>True where its caller signs it by an own call as soon as it has a nonce or coins, and in no other way.</summary>
+    public static bool IsSignedAtOnce(this Payment payment) => payment.IsPrompt || payment.AwaitsNonceAfterScreening();
+
     /// <summary>True where the caller is to bring its first signature. Such a payment may reach the chain without the wallet.</summary>
     public static bool NeedsCaller(this Payment payment) =>
         payment.Phase() is Inquiring or AwaitsRepetition or CallerAwaitsScreening or AwaitsCaller or SpentBeforeCaller;

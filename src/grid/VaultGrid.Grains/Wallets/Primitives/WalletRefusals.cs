@@ -7,4 +7,7 @@ internal static class WalletRefusals
 
     public static Refusal NoPayment(string account, string id) =>
         new(RefusalCode.ResourceUnknown, $"the account '{account}' has no payment '{id}'");
+
+    /// <summary>In the enclaves' words, for what the silo refuses before they are asked.</summary>
+    public static Refusal NotPermitted(KeyId key) => new(RefusalCode.PolicyRules, $"the rules of '{key}' do not permit this now");
 }

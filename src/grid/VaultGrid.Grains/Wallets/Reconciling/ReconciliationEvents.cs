@@ -11,11 +11,17 @@ internal static class ReconciliationEvents
     public static IEnumerable<NewEvent> Of(Reconciliation finished, bool hadDifference)
     {
         var (account, number, time) = (finished.Account, finished.Number, finished.Finished!.Value);
-        yield return new NewEvent("reconciliation.finished", account, number, time, new EventBody { Reconciliation = finished });
+        yield return new NewEvent(
+            "reconciliation.finished",
+            account,
+            time.ToUnixTimeMilliseconds(),
+            time,
+            new EventBody { Reconciliation = finished }
+        );
         if (finished.HasDifference())
-            yield return NewEvent.AlarmRaised(account, number, time, Notice(Differences(finished)));
+            yield return NewEvent.AlarmRaised(account, time, Notice(Differences(finished)));
         else if (hadDifference)
-            yield return NewEvent.AlarmCleared(account, number, time, Notice($"reconciliation {number} has found no new difference"));
+            yield return NewEvent.AlarmCleared(account, time, Notice($"reconciliation {number} has found no new difference"));
 
         AlarmNotice Notice(string detail) => new(AlarmKind, detail) { Chain = finished.Chain };
     }

@@ -16,6 +16,9 @@ internal sealed class LedgerReplica(LedgerState stored)
     /// <summary>The part of the replica that is stored in the account's database row.</summary>
     public LedgerState State { get; private set; } = stored;
 
+    /// <summary>When the account's database row had last been written, as it was loaded; null for never.</summary>
+    public DateTimeOffset? RowWritten { get; init; }
+
     /// <summary>Raft's currentTerm: the highest term that any leader is known to have claimed. Never falls.</summary>
     public long CurrentTerm => State.Term;
 
@@ -154,8 +157,16 @@ internal sealed class LedgerReplica(LedgerState stored)
     {
         var (name, sent, dropped, addresses) = State.Refilled?.Counts ?? new(restored.Name, 0, 0, 0);
         var counts = new RecoveredAccountReport(name, sent + restored.Sent, dropped + restored.Dropped, addresses + restored.Addresses);
-        State = State with { IsBehind = true, Refilled = new(State.Refilled?.Noticed ?? now, counts, IsComplete: false) };
+        var since = State.Refilled is { IsComplete: false } standing ? standing.Since : RowWritten;
+        State = State with
+        {
+            IsBehind = true,
+            Refilled = new(State.Refilled?.Noticed ?? now, counts, IsComplete: false) { Since = since },
+        };
     }
+
+    /// <summary>Raises the same alarm for a loss that isn't counted, such as of unsigned orders or decisions on deposits.</summary>
+    public void MarkDatabaseWentBack(string account, DateTimeOffset now) => AddRestoredRecordCount(new(account, 0, 0, 0), now);
 
     /// <summary>Has the chain rescanned from this block or an earlier one, for deposits to restored addresses.</summary>
     public void ScheduleDepositRescan(ulong block) => State = State with { RescanFrom = Math.Min(block, State.RescanFrom ?? block) };

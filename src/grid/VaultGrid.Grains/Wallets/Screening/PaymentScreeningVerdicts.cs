@@ -9,6 +9,7 @@ internal sealed class PaymentScreeningVerdicts(
     AccountState state,
     AccountPolicyReader accountTerms,
     PaymentScreening screening,
+    PaymentChecks checks,
     NonceAllocator nonces,
     NonceGapPreapprovals gapOffers,
     PaymentDropper dropper,
@@ -107,6 +108,8 @@ internal sealed class PaymentScreeningVerdicts(
         CancellationToken cancellationToken
     )
     {
+        if (await checks.BeforeOwnCallAsync(payment, cancellationToken) is { } unsignable)
+            return unsignable.Code == RefusalCode.PolicyRules ? await FreeAsync(payment, unsignable, cancellationToken) : unsignable;
         var prepared = await nonces.PrepareDeferredNonceAsync(payment, payment.Versions[0], cancellationToken);
         if (!prepared.Is(out var draftWithNonce, out var refusal))
             return refusal;
@@ -124,6 +127,16 @@ internal sealed class PaymentScreeningVerdicts(
             var next = current.WithNonceAfterScreening(draft.Nonce, draft.Transaction);
             return screening.Begin(NonceGapPreapprovals.AttachToPayment(next, gapOffers.ChooseFillableNonces([next], fillerFee, terms)));
         }
+    }
+
+    // What the rules refuse keeps no id. The payment's last sentence has no figures, since it is shown to callers who may not see totals.
+    private async Task<Refusal> FreeAsync(Payment payment, Refusal refusal, CancellationToken cancellationToken)
+    {
+        if (!(await dropper.CheckBeforeDropAsync(payment, cancellationToken)).Is(out var current, out var undroppable))
+            return undroppable;
+        if (current.AwaitsNonceAfterScreening())
+            await dropper.DropPendingAsync(current, refusal.Reason?.RedactedDetail ?? refusal.Detail, freesId: true, cancellationToken);
+        return refusal;
     }
 
     private async Task DropRefusedAsync(Payment refused, CancellationToken cancellationToken)

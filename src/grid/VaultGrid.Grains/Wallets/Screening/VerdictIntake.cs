@@ -36,6 +36,10 @@ internal sealed class VerdictIntake(
         if (!found.Screening.Awaits(verdict))
             return found;
 
+        // A database that went back may lack a person's decision, which no later verdict may pass.
+        if (found.Deposit is not null && await grains.CatchUpAsync(found.Deposit.Account, cancellationToken) is { } behind)
+            return behind;
+
         // Noted first: no verdict has an effect that the audit log lacks.
         if (await NoteAsync(found, verdict, cancellationToken) is { } unnoted)
             return unnoted;

@@ -379,8 +379,13 @@ internal sealed partial class AccountState(IWalletStore store, WalletAccount acc
             return;
         var stored = (await store.FindAccountAsync(Account.Name, CancellationToken.None)).StillStored();
         var payments = await store.ListUnderWayAsync(Account.Name, CancellationToken.None);
+        Replica = new LedgerReplica(stored.Ledger ?? new())
+        {
+            RowWritten = stored.EventVersion > 0 ? DateTimeOffset.FromUnixTimeMilliseconds(stored.EventVersion) : null,
+        };
+        if (stored.EventVersion < Account.EventVersion && stored.Parent is null)
+            Replica.MarkDatabaseWentBack(stored.Name, time.GetUtcNow());
         Account = stored;
-        Replica = new LedgerReplica(stored.Ledger ?? new());
         UnloggedHashes.Clear();
         _lookups.Clear();
         InvalidateRunningCommands();

@@ -1,4 +1,5 @@
 using VaultGrid.Grains.Events;
+using VaultGrid.Model.Json;
 
 namespace VaultGrid.Grains.Wallets;
 
@@ -55,7 +56,9 @@ internal static class WalletEvents
     {
         if (account.Ledger?.Refilled is not { } after || after == before)
             yield break;
-        var notice = new AlarmNotice(Database, $"the database went back, and '{account.Name}' takes what it lacks from its ledger");
+        var orders = after.Since is { } since ? $"the open orders since {UtcTime.Format(since)}" : "all open orders";
+        var detail = $"the database went back, and '{account.Name}' takes what it lacks from its ledger; repeat {orders}";
+        var notice = new AlarmNotice(Database, detail) { Since = after.Since };
         if (before is not { IsComplete: false })
             yield return NewEvent.AlarmRaised(account.Name, account.EventVersion, now, notice);
         if (after.IsComplete)

@@ -34,7 +34,9 @@ internal sealed class ScreeningReleaseCommand : LeafCommand
     {
         using var sitting = new Sitting(run, _admin);
         var (account, deposit, reason) = (run.Get(_account), run.Get(_deposit), PlainText.Tidy(run.Get(_reason)));
-        var held = await ScreeningCommands.FindAsync(run, account, deposit, HeldStates);
+
+        // Repeating the last release adds no verdict, but makes sure that the account's ledger has it.
+        var held = await ScreeningCommands.FindAsync(run, account, deposit, [.. HeldStates, ScreeningStates.Released]);
         var sheet = ScreeningCommands.SheetOf(held, deposit);
         var line = sheet.Lines[0];
 

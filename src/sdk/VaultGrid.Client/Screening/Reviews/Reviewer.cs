@@ -19,21 +19,16 @@ public sealed class Reviewer(IVaultGrid grid, TlsIdentity identity, ClusterId cl
             { State: ScreeningStates.Waiting } => [ReviewDecision.Clear, ReviewDecision.Refuse, ReviewDecision.Block],
             { State: ScreeningStates.Refused } => [ReviewDecision.Block],
             { State: ScreeningStates.Cleared or ScreeningStates.Released } => [ReviewDecision.Freeze],
-            { State: ScreeningStates.Frozen } => [ReviewDecision.Clear],
+            { State: ScreeningStates.Frozen } => [ReviewDecision.Clear, ReviewDecision.Refuse],
             _ => [],
         };
 
     /// <summary>
-    /// True for one of <see cref="ChoicesFor"/>, and for repeating a freeze or its end. That adds no verdict, but makes sure that the
-    /// account's ledger has the first.
+    /// True for one of <see cref="ChoicesFor"/>, and for repeating a reviewer's last decision. That adds no verdict, but makes sure
+    /// that the account's ledger has the first.
     /// </summary>
     public static bool CanDecide(ScreeningStatus status, ReviewDecision decision) =>
-        (status, decision) switch
-        {
-            ({ State: ScreeningStates.Frozen }, ReviewDecision.Freeze) => true,
-            ({ State: ScreeningStates.Cleared, Freeze: not null }, ReviewDecision.Clear) => true,
-            _ => ChoicesFor(status).Contains(decision),
-        };
+        ChoicesFor(status).Contains(decision) || (IsDecidedByReviewer(status) && IsOutcomeOf(decision, status.State));
 
     /// <summary>A case in any state, by its id, a deposit's id, or <c>ACCOUNT/PAYMENT</c>.</summary>
     public async Task<Outcome<ScreeningStatus>> FindAsync(string name, CancellationToken cancellationToken)
@@ -96,6 +91,21 @@ public sealed class Reviewer(IVaultGrid grid, TlsIdentity identity, ClusterId cl
         return await SignAsync(placed, decision, reason, cancellationToken).ConfigureAwait(false);
     }
 
+    private static bool IsDecidedByReviewer(ScreeningStatus status) =>
+        status.Verdicts is [.., var last] && status.Screeners.All(screener => last.By != $"client/{screener}");
+
+    // Rules may block refused dust at once.
+    private static bool IsOutcomeOf(ReviewDecision decision, string state) =>
+        (decision, state)
+            is
+                (ReviewDecision.Clear, ScreeningStates.Cleared)
+                or
+                (ReviewDecision.Refuse, ScreeningStates.Refused)
+                or
+                (ReviewDecision.Refuse or ReviewDecision.Block, ScreeningStates.Blocked)
+                or
+                (ReviewDecision.Freeze, ScreeningStates.Frozen);
+
     private static Refusal Conflict(ScreeningStatus status)
     {
         var last = status.Verdicts is [.., var verdict] ? $" ({verdict.By}: {verdict.Reason})" : "";
@@ -109,12 +119,11 @@ public sealed class Reviewer(IVaultGrid grid, TlsIdentity identity, ClusterId cl
         CancellationToken cancellationToken
     )
     {
-        var (measure, wanted) = decision switch
+        var measure = decision switch
         {
-            ReviewDecision.Clear => (DepositMeasure.None, ScreeningStates.Cleared),
-            ReviewDecision.Block => (DepositMeasure.Block, ScreeningStates.Blocked),
-            ReviewDecision.Freeze => (DepositMeasure.Freeze, ScreeningStates.Frozen),
-            _ => (DepositMeasure.None, ScreeningStates.Refused),
+            ReviewDecision.Block => DepositMeasure.Block,
+            ReviewDecision.Freeze => DepositMeasure.Freeze,
+            _ => DepositMeasure.None,
         };
         var statement = VerdictStatement
             .For(status.Id, decision == ReviewDecision.Clear, Time.GetUtcNow(), reason)
@@ -133,9 +142,6 @@ public sealed class Reviewer(IVaultGrid grid, TlsIdentity identity, ClusterId cl
         )
             return refusal;
 
-        // Rules may block refused dust at once.
-        return after.State == wanted || (decision, after.State) is (ReviewDecision.Refuse, ScreeningStates.Blocked)
-            ? after
-            : Conflict(after);
+        return IsOutcomeOf(decision, after.State) ? after : Conflict(after);
     }
 }

@@ -30,7 +30,7 @@ internal sealed class DepositScreening(IDepositStore store, IWalletStore account
         if (state == MovementState.Seen)
             return change.Move(deposit, state);
 
-        // After a restore of the database, its freeze or its return may be known before it is.
+        // After a restore of the database, a person's decision or its return may be known before it is.
         deposit = change.Move(deposit with { IsUncredited = true }, state);
         if (await store.Held.FindNotedAsync([deposit.Id], cancellationToken) is [var noted])
             deposit = change.Screen(deposit.As(noted));
@@ -40,7 +40,7 @@ internal sealed class DepositScreening(IDepositStore store, IWalletStore account
     }
 
     /// <summary>
-    /// Brings final deposits in line with their ledger and their key's policy: restores forgotten freezes, blocks refused dust, and holds
+    /// Brings final deposits in line with their ledger and their key's policy: restores forgotten decisions, blocks refused dust, and holds
     /// those whose clearances don't count, or that never had one.
     /// </summary>
     public async Task<Refusal?> HoldAsync(WatchChange change, IEnumerable<string> deposits, CancellationToken cancellationToken)
@@ -101,16 +101,19 @@ internal sealed class DepositScreening(IDepositStore store, IWalletStore account
         if (!next.Holds() && screening.State != ScreeningState.Waiting && await UnderWayAsync(deposit, cancellationToken) is { } returning)
             return new Refusal(RefusalCode.WalletConflict, $"payment {returning.Id} returns the deposit: cancel it first");
 
-        // Its return is ordered from there.
-        if (!verdict.Clears && deposit.Payer() != deposit.Account)
-        {
-            var parent = (await accounts.FindAccountAsync(deposit.Account, cancellationToken)).StillStored();
-            change.Payers = [.. change.Payers, new DepositPayer(parent, deposit.Address, deposit.Path)];
-        }
-
         deposit = deposit with { Screening = next };
-        deposit =
-            next.State == screening.State ? change.Amend(deposit) : change.Screen(await ReviseFreezeAsync(deposit, cancellationToken));
+        if (verdict.IsOfPerson() || deposit.Freeze is not null)
+            deposit = await ReviseAsync(deposit, cancellationToken);
+
+        // Where its return is paid from must not change after a refusal.
+        if (
+            screening.IsFrozen()
+            && !verdict.Clears
+            && await store.Held.FindSweepAsync(deposit, cancellationToken) is { } sweep
+            && !sweep.HasEnded()
+        )
+            return new Refusal(RefusalCode.WalletConflict, "a sweep is moving the deposit: decide again once that sweep has ended");
+        deposit = next.State == screening.State ? change.Amend(deposit) : change.Screen(deposit);
         if (deposit.IsRefusedDust(key.Policy))
             deposit = change.Screen(deposit.In(ScreeningState.Blocked));
         await ListAsync(change, deposit, cancellationToken);
@@ -122,11 +125,11 @@ internal sealed class DepositScreening(IDepositStore store, IWalletStore account
     {
         foreach (var ofAccount in final.Where(one => one.Kind == MovementKind.Outgoing).GroupBy(one => one.Account))
         {
-            var left = ofAccount.ToLookup(one => one.Address, one => one.Transaction);
+            var left = ofAccount.Select(one => one.Transaction).ToList();
             var returning = await store.Held.ListReturningAsync(ofAccount.Select(one => one.Payer()), cancellationToken);
-            foreach (var deposit in (await store.FindMovementsAsync(returning, cancellationToken)).Where(one => left.Contains(one.Address)))
+            foreach (var deposit in await store.FindMovementsAsync(returning, cancellationToken))
             {
-                if (deposit.State == MovementState.Final && await IsReturnedAsync(deposit, left[deposit.Address], cancellationToken))
+                if (deposit.State == MovementState.Final && await IsReturnedAsync(deposit, left, cancellationToken))
                     await ReturnedAsync(change, deposit, cancellationToken);
             }
         }
@@ -135,11 +138,9 @@ internal sealed class DepositScreening(IDepositStore store, IWalletStore account
     private async Task<Movement> HeldAsync(Movement deposit, WalletKey key, DateTimeOffset now, CancellationToken cancellationToken) =>
         (await senders.CompleteAsync(deposit, cancellationToken)).Held(key, now);
 
-    // A freeze records where the deposit's sweep takes it, since its amount is held there.
-    private async Task<Movement> ReviseFreezeAsync(Movement deposit, CancellationToken cancellationToken)
+    // The ledger knows a verdict by its revision. That also records where the deposit's sweep takes it, since a freeze holds it there.
+    private async Task<Movement> ReviseAsync(Movement deposit, CancellationToken cancellationToken)
     {
-        if (deposit is { Freeze: null, Screening.State: not ScreeningState.Frozen })
-            return deposit;
         var freeze = deposit.Freeze ?? new DepositFreeze(Revision: 0, SweptTo: null, IsSwept: false);
         if (
             await store.Held.FindSweepAsync(deposit, cancellationToken) is { From: not null } sweep
@@ -151,7 +152,12 @@ internal sealed class DepositScreening(IDepositStore store, IWalletStore account
 
     private async Task<Movement> ListAsync(WatchChange change, Movement deposit, CancellationToken cancellationToken)
     {
-        change.List(deposit.CaseOf((await accounts.FindAccountAsync(deposit.Account, cancellationToken)).StillStored()));
+        var account = (await accounts.FindAccountAsync(deposit.Account, cancellationToken)).StillStored();
+        change.List(deposit.CaseOf(account));
+
+        // Its return is ordered from there.
+        if (deposit.Screening!.Holds() && deposit.Screening.Refuser() is not null && deposit.Payer() != deposit.Account)
+            change.Payers = [.. change.Payers, new DepositPayer(account, deposit.Address, deposit.Path)];
         return deposit;
     }
 

@@ -65,7 +65,7 @@ internal sealed class BitcoinGate(ChainLink chain, GateBooks books) : IChainGate
     // The coins return to the account, and the freeze follows them.
     private async Task<bool> CancelsFrozenAsync(List<Movement> held, Spending spending, CancellationToken cancellationToken)
     {
-        if (held.Exists(coin => coin.Screening?.State != ScreeningState.Frozen))
+        if (held.Exists(coin => coin.Screening?.IsFrozen() is not true))
             return false;
         var underWay = await books.Accounts.ListUnderWayAsync(held[0].Account, cancellationToken);
         return underWay.Any(payment => Asks(payment, spending) && payment.Pending()!.Cancels);
@@ -83,7 +83,7 @@ internal sealed class BitcoinGate(ChainLink chain, GateBooks books) : IChainGate
             from input in UtxoAccount.PsbtOf(version).Transaction.Inputs
             select input.Spends.ToString();
         var coins = await books.Deposits.FindCoinsAsync(chain.Id, sent.Distinct(), cancellationToken);
-        return coins.FirstOrDefault(coin => coin is { Screening.State: ScreeningState.Frozen, SpentIn: null }) is { } frozen
+        return coins.FirstOrDefault(coin => coin.SpentIn is null && coin.Screening?.IsFrozen() is true) is { } frozen
             ? Spending.NotYet($"this change may be of the frozen deposit {frozen.Id}: ask again once it is in a block")
             : null;
     }
@@ -117,6 +117,7 @@ internal sealed class BitcoinGate(ChainLink chain, GateBooks books) : IChainGate
             from payment in underWay
             where payment.Sweep is null && !(payment.Receipt?.BlockNumber <= tip)
             select payment.Amount.Plus(payment.Versions.Max(version => version.MaxFee));
-        return clean.Total().Minus(leaving.Total()) >= frozen ? null : refusal;
+        var returned = await books.ReturnedAsync(spending, cancellationToken);
+        return clean.Total().Plus(returned?.Amount ?? 0).Minus(leaving.Total()) >= frozen ? null : refusal;
     }
 }

@@ -10,12 +10,19 @@ internal sealed partial class UtxoAccount
 {
     private async Task<bool> IsOfReturnAsync(PaymentVersion signed, CancellationToken cancellationToken) =>
         state.Open.FirstOrDefault(payment => payment.LastSigned()?.Hash == signed.Hash) is { } payment
-        && await screened.ReturnedByAsync(payment.Id, cancellationToken) is not null;
+        && await ReturnedCoinAsync(payment, cancellationToken) is not null;
+
+    // Null also for a return that other coins pay, which is followed and replaced like any payment.
+    private async Task<Movement?> ReturnedCoinAsync(Payment payment, CancellationToken cancellationToken) =>
+        await screened.ReturnedByAsync(payment.Id, cancellationToken) is { } deposit
+        && (!payment.CanBeSent() || ChangeChains.InputsOf(payment).Any(input => input.ToString() == deposit.Coin))
+            ? deposit
+            : null;
 
     // The node's wallet has no deposit addresses, and a return has no change: only the watcher sees it in a final block.
     private async Task<Sighting?> FindReturnAsync(Payment payment, UtxoLook look, CancellationToken cancellationToken)
     {
-        if (payment.LastSigned() is null || await screened.ReturnedByAsync(payment.Id, cancellationToken) is not { } deposit)
+        if (payment.LastSigned() is null || await ReturnedCoinAsync(payment, cancellationToken) is not { } deposit)
             return null;
         return await screened.FindReturnAsync(payment, deposit, cancellationToken)
             ?? (
@@ -47,7 +54,7 @@ internal sealed partial class UtxoAccount
     // A frozen deposit whose coin is spent keeps its amount of the other coins. Sweeps and returns spend none of those.
     private Refusal? LackBesideFrozen(Transfer transfer, SpendingTerms terms, IEnumerable<Coin> coins, UInt256 fee)
     {
-        var frozen = screened.Held.Mingled;
+        var frozen = screened.Held.Mingled.Minus(transfer.Owed);
         if (frozen.IsZero || !transfer.Coins.IsEmpty || transfer.Returns is not null)
             return null;
         var free = coins.Where(coin => terms.Reserved?.Contains(coin.Outpoint) is not true).Select(coin => (UInt256)coin.Amount).Total();

@@ -8,14 +8,18 @@ internal interface IPaymentCheck
 {
     private static readonly Task<Refusal?> Passed = Task.FromResult<Refusal?>(null);
 
-    /// <summary>Runs before a new order gets a nonce or coins, if its caller is to sign it by an own call.</summary>
-    Task<Refusal?> BeforeOwnCallOrderAsync(OrderPayment order) => Passed;
+    /// <summary>Runs before a payment that its caller is to sign is stored, and again before it gets a deferred nonce.</summary>
+    Task<Refusal?> BeforeOwnCallAsync(Payment payment, CancellationToken cancellationToken) => Passed;
 
     /// <summary>Runs before new orders are stored, and before they are refused with <paramref name="draftRefusal"/>.</summary>
     Task<Refusal?> BeforeOrderAsync(IEnumerable<OrderedTerms> orders, Refusal? draftRefusal) => Passed;
 
     /// <summary>Runs before an approved payment is signed under its own request, and so before its deferred nonce is assigned.</summary>
     Task<Refusal?> BeforeSigningAsync(SigningCandidate candidate, CancellationToken cancellationToken) => Passed;
+
+    /// <summary>Runs just before a batch's payout is signed. All its payouts have met <see cref="BeforeSigningAsync"/> by then.</summary>
+    Task<Refusal?> BeforePayoutAsync(Payment payout, ImmutableArray<GivenApproval> approvals, CancellationToken cancellationToken) =>
+        Passed;
 
     /// <summary>Runs just before a deferred nonce is assigned, once the blockchain nodes have reported the account's nonce.</summary>
     Task<Refusal?> BeforeDeferredNonceAsync(Payment payment) => Passed;
@@ -25,4 +29,7 @@ internal interface IPaymentCheck
 
     /// <summary>Runs before a payment is dropped, after which a backend may refund it.</summary>
     Task<Refusal?> BeforeDropAsync(Payment payment) => Passed;
+
+    /// <summary>Runs once enclaves have answered an attempt to sign a payment, or none will be made.</summary>
+    void AfterAttempt(Payment payment) { }
 }

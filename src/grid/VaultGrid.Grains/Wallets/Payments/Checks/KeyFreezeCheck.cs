@@ -5,12 +5,11 @@ namespace VaultGrid.Grains.Wallets;
 /// <summary>Makes payments wait while their key is frozen. Meanwhile none gets a transaction nonce or starts a policy delay.</summary>
 internal sealed class KeyFreezeCheck(FreezeView freezes, AccountState state) : IPaymentCheck
 {
-    // A backend repeats its orders throughout a freeze. Each would take a free nonce for a moment, and so displace that nonce's filler.
-    public async Task<Refusal?> BeforeOwnCallOrderAsync(OrderPayment order)
+    public async Task<Refusal?> BeforeOwnCallAsync(Payment payment, CancellationToken cancellationToken)
     {
-        if (state.Account.Key is not { } key)
+        if (state.Account.Key is not { } key || !payment.IsSignedAtOnce())
             return null;
-        return await freezes.CheckKnownAsync(key, PaymentTerms.ClientNameOf(order.Caller));
+        return await freezes.CheckKnownAsync(key, PaymentTerms.ClientNameOf(payment.Caller));
     }
 
     public Task<Refusal?> BeforeSigningAsync(SigningCandidate candidate, CancellationToken cancellationToken) =>

@@ -1,11 +1,17 @@
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>Builds the transactions that speed up or cancel signed payments. Stores nothing.</summary>
-internal sealed class FeeReplacementBuilder(ChainLink chain, IChainAccount onChain, AccountPolicyReader accountTerms, TimeProvider time)
+internal sealed class FeeReplacementBuilder(
+    ChainLink chain,
+    IChainAccount onChain,
+    AccountPolicyReader accountTerms,
+    CoveringCalls calls,
+    TimeProvider time
+)
 {
     /// <summary>
-    /// Builds the replacement of a payment's newest signed transaction. It gets a new signing request if the payment's approvals don't
-    /// cover it, or if <paramref name="needsNewApprovals"/> is set.
+    /// Builds the replacement of a payment's newest signed transaction. It needs new approvals or a new own call if the payment's
+    /// don't cover it, or if <paramref name="needsNewApprovals"/> is set.
     /// </summary>
     public async Task<Outcome<PaymentVersion>> BuildAsync(
         Payment payment,
@@ -40,12 +46,19 @@ internal sealed class FeeReplacementBuilder(ChainLink chain, IChainAccount onCha
             && (approved is null ? permit?.Cover(next, terms, now) : terms.UnderApprovalsOf(approved, next, now)) is { } covered
         )
             return covered;
+        if (!needsNewApprovals && !command.ByQuorum && await calls.CoverAsync(payment, next, cancellationToken) is { } called)
+            return called;
 
         var subject = onChain.SubjectOf(draft.Transaction);
         if (!terms.Explain(subject, draft.Transaction, cancels ? null : payment.PayeePath).Is(out var reading, out refusal))
             return refusal;
         if (terms.CheckPolicy(reading, now) is { } unpermitted)
-            return unpermitted;
+            return cancels
+                ? unpermitted with
+                {
+                    Detail = $"{unpermitted.Detail}; this cancellation needs 'permit transfer to self'",
+                }
+                : unpermitted;
         if (approved is null && permit is null && !command.ByQuorum)
             return next;
         if (terms.Key is null)

@@ -60,6 +60,10 @@ internal sealed class PaymentReplacer(
             return true;
         if (payment.Phase() is PaymentPhase.AwaitsReplacement && payment.Pending() is { RequestId: null } offer)
             return AsksForOffer(offer);
+
+        // A client's freeze holds up what its call covers, and mustn't keep the quorum out.
+        if (command.ByQuorum && payment.Pending() is { } pending && payment.IsUnderOwnCall(pending))
+            return false;
         return command.Cancels
             ? payment.Versions[^1].Cancels && payment.State is not (PaymentState.Final or PaymentState.Reverted)
             : payment.Pending() is not null && payment.Versions.Length > 1;
@@ -118,7 +122,7 @@ internal sealed class PaymentReplacer(
         if (next.ApprovedIn is null)
             return new Refusal(RefusalCode.WalletConflict, payment.Detail ?? "it is in a block already");
 
-        // The payment's original approvals may no longer count, such as after a revocation.
+        // The payment's original approvals or own call may no longer count, such as after a revocation.
         return await ReplaceByFeeAsync(payment, command, needsNewApprovals: true, cancellationToken);
     }
 

@@ -78,6 +78,7 @@ internal sealed class PaymentDropper(
                     return await results.RecordClosedRequestAsync(payment, version, closed);
             }
 
+            checks.AfterAttempt(payment);
             var dropped = await state.ChangeAsync(payment.Id, current => current.Without(version, why, freesId));
             await results.CloseOriginalRequestAsync(dropped, cancellationToken);
             return dropped;

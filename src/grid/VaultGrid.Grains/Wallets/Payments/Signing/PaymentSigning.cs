@@ -20,7 +20,7 @@ internal sealed class PaymentSigning(
 {
     private readonly SigningSchedule _schedule = new();
 
-    // Payments without a nonce are checked and signed in turn. Otherwise two could take nonces where a total has room for one.
+    // Payments without a nonce are checked and signed in turn. Otherwise two could take nonces where the funds cover one.
     private readonly GrainLock _deferredNonces = new();
 
     /// <summary>Chooses the payments whose signing requests this poll reads, oldest first.</summary>
@@ -75,6 +75,12 @@ internal sealed class PaymentSigning(
     /// <returns>False after a transient failure, which is worth a retry soon.</returns>
     public async Task<bool> SignPayoutAsync(Payment payout, ImmutableArray<GivenApproval> approvals, CancellationToken cancellationToken)
     {
+        if (await checks.BeforePayoutAsync(payout, approvals, cancellationToken) is { } notYet)
+        {
+            await results.RecordWaitReasonAsync(payout, payout.Versions[0], notYet);
+            return false;
+        }
+
         using var held = await locks.TakeAsync(payout.Versions[0].RequestId!.Value, cancellationToken);
         return await SignWithApprovalsAsync(payout, approvals, cancellationToken);
     }

@@ -16,6 +16,7 @@ internal sealed class SigningResults(WalletSigningRequests requests, IChainAccou
     /// <summary>Stores why signing failed, and whether a signature may exist nevertheless.</summary>
     public async Task<Payment> RecordFailedAttemptAsync(Payment payment, PaymentVersion version, Refused refused)
     {
+        checks.AfterAttempt(payment);
         if (MayBeSignedDespiteError(refused, version))
             await MarkPossiblySignedAsync(payment, version);
 
@@ -54,14 +55,18 @@ internal sealed class SigningResults(WalletSigningRequests requests, IChainAccou
     }
 
     /// <summary>
-    /// Stores a verified signature. The client's authenticated signing request is kept too if it authorises fillers for nonce gaps.
+    /// Stores a verified signature, and what is needed of the client's own call if that covers replacements or fillers for nonce gaps.
     /// </summary>
-    public Task<Payment> RecordSignatureAsync(Payment payment, PaymentVersion signed, ReadOnlyMemory<byte> call = default) =>
-        state.ChangeAsync(payment.Id, current =>
+    public Task<Payment> RecordSignatureAsync(Payment payment, PaymentVersion signed, ReadOnlyMemory<byte> call = default)
+    {
+        checks.AfterAttempt(payment);
+        signed = signed with { CoveringCall = CoveringCalls.IdOf(call, signed) };
+        return state.ChangeAsync(payment.Id, current =>
         {
             var next = current.WithSignature(signed, version => ((INonceAccount)onChain).NonceOf(version));
             return current.Awaits(signed) && GapPermit.IsCallFor(current, call) ? GapPermit.Keep(next, call) : next;
         });
+    }
 
     /// <summary>Closes the request that approvers saw, once its payment was signed or dropped with another nonce.</summary>
     public async Task CloseOriginalRequestAsync(Payment payment, CancellationToken cancellationToken)

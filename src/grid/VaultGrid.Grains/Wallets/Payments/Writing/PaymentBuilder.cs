@@ -111,7 +111,7 @@ internal sealed class PaymentBuilder(
             return held.Explain(refusal);
         if (!(await gapOffers.EstimateFillerFeeAsync(order.FillGaps, terms, cancellationToken)).Is(out var fillerFee, out refusal))
             return refusal;
-        var keepers = MayDeferNonce(order, terms)
+        var keepers = MayDeferNonce(order, transfer, terms)
             ? await WalletKeepers.ChooseAsync(grains, terms.Key!, time.GetUtcNow(), cancellationToken)
             : null;
         return new Func<Outcome<Payment>>(() =>
@@ -121,8 +121,9 @@ internal sealed class PaymentBuilder(
 
     // Assigning the nonce only after approval lets quicker payments overtake this one, but ties it to fixed signing nodes. So that is done
     // only if the policy lets some payments be signed on a client's call or a screener's verdict.
-    private bool MayDeferNonce(OrderPayment order, PaymentTerms terms) =>
-        order is { GivesWay: true, CallerSigns: false, Amount: not null }
+    private bool MayDeferNonce(OrderPayment order, Transfer transfer, PaymentTerms terms) =>
+        order is { GivesWay: true, CallerSigns: false }
+        && (transfer.Amount is not null || (transfer.Returns is not null && state.Account.Parent is null))
         && onChain is INonceAccount
         && terms.Rules?.Rules.Any(rule => !rule.Callers.IsEmpty || rule.Screener is not null) is true;
 

@@ -81,19 +81,26 @@ internal sealed record PaymentTerms(WalletAccount Account, WalletKey? Key, Addre
         DateTimeOffset now
     )
     {
-        var claim = new RuleClaim
-        {
-            Caller = caller,
-            Approvers = approvers,
-            Now = now,
-            Since = _ => DateTimeOffset.UnixEpoch,
-        };
         return
             Judge(reading) is Judgement.Permitted permitted
-            && permitted.Settlement.Decide(claim, use => use.Amount <= use.Limit.Most) is RuleVerdict.Unscreened unscreened
+            && permitted.Settlement.Decide(ClearedClaim(caller, approvers, now) with { ClearedBy = [] }, use =>
+                use.Amount <= use.Limit.Most
+            )
+                is RuleVerdict.Unscreened unscreened
             ? unscreened.Screeners
             : [];
     }
+
+    /// <summary>A caller, or approvers, for whom every delay is over and every screener has cleared the transaction.</summary>
+    public RuleClaim ClearedClaim(string? caller, ImmutableArray<PolicyAdmin> approvers, DateTimeOffset now) =>
+        new()
+        {
+            Caller = caller,
+            Approvers = approvers,
+            ClearedBy = Rules!.Screeners,
+            Now = now,
+            Since = _ => DateTimeOffset.UnixEpoch,
+        };
 
     /// <summary>How many permits fit a transaction's effects; 0 without rules.</summary>
     public int CountPermits(SigningReading reading, bool withOwnCalls = true) =>
@@ -192,21 +199,16 @@ internal sealed record PaymentTerms(WalletAccount Account, WalletKey? Key, Addre
         return Under(approved, version);
     }
 
-    /// <summary>Gives a transaction a request that reuses the approvals of another transaction.</summary>
+    /// <summary>Gives a transaction a request that reuses the approvals, or the own call, of another transaction.</summary>
     public static PaymentVersion Under(PaymentVersion approved, PaymentVersion version)
     {
-        var request = (SignRequest)RequestDocument.ParseApproved(approved.Request.Span).Value.Request;
+        var request = (SignRequest)RecentRequests.Read(approved.Request.Span).Value.Request;
         var bytes = new ReplacementDocument(
             approved.Request,
             request.Subject is SigningSubject.Document ? approved.Transaction : default,
             Hash256.Sha256(version.Transaction.Span)
         ).ToBytes();
-        return version with
-        {
-            RequestId = RecentRequests.Read(bytes).Value.Request.Id,
-            Request = bytes,
-            ApprovedIn = request.Id,
-            Expires = request.Expires,
-        };
+        var replacement = RecentRequests.Read(bytes).Value.Request;
+        return version with { RequestId = replacement.Id, Request = bytes, ApprovedIn = request.Id, Expires = replacement.Expires };
     }
 }

@@ -1,31 +1,13 @@
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>
-/// Keeps freezes in their accounts' ledgers. A database that forgets any other verdict holds the deposit again, but one that forgets a
-/// freeze would let it go.
+/// Keeps what reviewers and administrators decide on deposits in the accounts' ledgers, as <see cref="FreezeNote"/>s. A screener's verdict
+/// needs no note: a database that forgets it holds the deposit and asks again.
 /// </summary>
-internal static class FreezeNotes
+internal static class DecisionNotes
 {
-    /// <summary>Answers a case once its ledger has it, if it is or was frozen. A repeated verdict repeats the note.</summary>
-    public static async Task<Outcome<ScreeningCase>> NoteFreezeAsync(this IGrainFactory grains, Outcome<ScreeningCase> judged)
-    {
-        if (!judged.Is(out var found, out _) || found.Deposit is not { Freeze: not null } deposit)
-            return judged;
-        var note = new FreezeNote { Account = deposit.Account, Deposit = deposit };
-        return (await grains.Account(deposit.Account).NoteAsync([note], CancellationToken.None)).Refusal is { } unnoted
-            ? new Refusal(
-                RefusalCode.GridUnavailable,
-                $"the deposit is {found.Screening.State.Name()}, but a restored database would forget that ({unnoted.Detail}): "
-                    + "send the same verdict again, or back the database up"
-            )
-            {
-                Reason = unnoted.ToRefusal().Reason ?? ReasonKind.Outage,
-            }
-            : judged;
-    }
-
     /// <summary>The noted deposits that the database lacks in this or a later revision.</summary>
-    public static async Task<List<Movement>> ForgottenFreezesAsync(this IDepositStore store, IEnumerable<WalletNote> notes)
+    public static async Task<List<Movement>> ForgottenDecisionsAsync(this IDepositStore store, IEnumerable<WalletNote> notes)
     {
         var noted = notes.OfType<FreezeNote>().Select(note => note.Deposit).ToList();
         var stored = await store.FindMovementsAsync(noted.Select(deposit => deposit.Id), CancellationToken.None);
@@ -37,8 +19,8 @@ internal static class FreezeNotes
         return noted.FindAll(deposit => deposit.Supersedes(known.GetValueOrDefault(deposit.Id)));
     }
 
-    /// <summary>Gives forgotten freezes back to their chain's watcher.</summary>
-    public static async Task<Refusal?> RestoreFreezesAsync(this IGrainFactory grains, IDepositStore store, List<Movement> forgotten)
+    /// <summary>Gives forgotten decisions back to their chain's watcher.</summary>
+    public static async Task<Refusal?> RestoreDecisionsAsync(this IGrainFactory grains, IDepositStore store, List<Movement> forgotten)
     {
         if (forgotten is not [{ Chain: var chain }, ..])
             return null;

@@ -1,0 +1,51 @@
+using VaultGrid.Simulation;
+using static VaultGrid.Client.PaymentStates;
+
+namespace VaultGrid.Grains.Tests.Desks;
+
+/// <summary>The backend may pay 4 ETH a day by its own calls, and gets all of that.</summary>
+[OnLoop, Long]
+public sealed class TotalsAdmissionTests : PayingDeskTests
+{
+    [Theory, InlineData("evm+total+slow-polls"), InlineData("evm+four-holders+total+slow-polls")]
+    public async Task Of_sixteen_callers_as_many_are_paid_as_fit_and_the_refused_cost_nothing(string desk)
+    {
+        await OpenPayingDeskAsync(desk);
+        await PayByOwnCallAsync("first");
+
+        var refusals = await Task.WhenAll(Enumerable.Range(0, 16).Select(caller => PayByOwnCallAsync($"race-{caller}", "0.7").WhyNot()));
+
+        Assert.Equal(5, refusals.Count(refusal => refusal is null));
+        Assert.All(refusals.OfType<string>(), refusal => Assert.StartsWith("policy.rules", refusal, StringComparison.Ordinal));
+        var stored = await Wallet.ListPaymentsAsync(Hot, new(), Cancellation).OrSetback();
+        Assert.Equal(5, stored.Items.Count(payment => payment.Id.StartsWith("race-", StringComparison.Ordinal)));
+        await PayByOwnCallAsync("rest", "0.2");
+        await UntilAsync("rest", Final);
+    }
+
+    [Fact]
+    public async Task Holders_pool_in_the_background_so_that_the_loss_of_one_costs_little()
+    {
+        await OpenPayingDeskAsync("evm+total+slow-polls");
+        for (var paid = 0; paid < 4; paid++)
+            await PayByOwnCallAsync($"before-{paid}", "0.4");
+        await World.SleepAsync(10);
+
+        Desk.Estate.Enclaves[0].Kill();
+        Desk.Estate.Troubles[Part.Grid].IsSet = true;
+
+        // Two holders of three have half of what is left: 1.2 ETH less the fees.
+        await InsistAsync("the payment", () => PayByOwnCallAsync("after", "1"));
+        await UntilAsync("after", Final);
+    }
+
+    [Fact]
+    public async Task Order_that_no_permit_allows_is_refused_before_it_is_stored()
+    {
+        await OpenPayingDeskAsync("evm+each+slow-polls");
+
+        Assert.StartsWith("policy.rules", await PayByOwnCallAsync("above-each", "2").WhyNot(), StringComparison.Ordinal);
+
+        Assert.Equal(RefusalCode.ResourceUnknown, (await Wallet.GetPaymentAsync(Hot, "above-each", Cancellation)).Code());
+    }
+}
