@@ -7,7 +7,10 @@ namespace VaultGrid.Agent.Ethereum;
 /// <summary>What the Ethereum front end serves, and on which chain. It needs a node, a chain id, or both.</summary>
 /// <param name="Address">Where it listens.</param>
 /// <param name="Accounts">The accounts, in the order of <c>eth_accounts</c>.</param>
-public sealed record EthereumOptions(IPEndPoint Address, IReadOnlyList<OfferedAccount> Accounts)
+public sealed record EthereumOptions(IPEndPoint Address, IReadOnlyList<OfferedAccount> Accounts) : ChainOptions;
+
+/// <summary>The agent's EVM chain.</summary>
+public record ChainOptions
 {
     /// <summary>0.1 of the chain's coin, in wei.</summary>
     public const ulong DefaultMaxFee = EtherAmount.WeiPerEther / 10;

@@ -4,7 +4,7 @@ namespace VaultGrid.Agent.Wallets;
 /// What the agent signs for the wallet with its client's key. No payee is the grid's word: it is the caller's, or that of the verified
 /// policy. Thread-safe.
 /// </summary>
-internal sealed class OwnCalls(IVaultGrid grid, TlsIdentity identity, GridVerifier verifier)
+internal sealed class OwnCalls(IVaultGrid grid, TlsIdentity identity, GridVerifier verifier, SecondCallGuard? guard = null)
 {
     private readonly OwnCallPayers _payers = new(grid, identity, verifier);
 
@@ -64,8 +64,23 @@ internal sealed class OwnCalls(IVaultGrid grid, TlsIdentity identity, GridVerifi
         }
     }
 
-    private static async Task<Outcome<PaymentStatus>> PayAsync(OwnCallPayer payer, PaymentOrder order, CancellationToken cancellationToken)
+    // While the wallet has a payment under the id, a repetition takes no further nonce.
+    private async Task<Refusal?> CheckRepetitionAsync(WalletAccountStatus account, string id, CancellationToken cancellationToken)
     {
+        if (guard?.Knows(account, id) is not true)
+            return null;
+        var found = await grid.Wallet.GetPaymentAsync(account.Name, id, cancellationToken);
+        var isFree = found.Is(out var payment, out var refusal) ? payment.IdIsFree is true : refusal.Code == RefusalCode.ResourceUnknown;
+        return isFree ? await guard.CheckOrderAsync(account, id, cancellationToken) : null;
+    }
+
+    private async Task<Outcome<PaymentStatus>> PayAsync(OwnCallPayer payer, PaymentOrder order, CancellationToken cancellationToken)
+    {
+        var account = payer.Account;
+        if (await CheckRepetitionAsync(account, order.Id, cancellationToken) is { } doubt)
+            return doubt;
+        if (guard is not null)
+            payer = payer.GuardedBy((id, transaction, cancellation) => guard.AdmitAsync(account, id, transaction, cancellation));
         if (!(await payer.PayAsync(order, cancellationToken)).Is(out var payment, out var refusal))
             return refusal;
         if (RequestComparison.OfAnswer(order.To, order.Amount, payment.To, payment.Amount) is { } difference)

@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.Net;
+using VaultGrid.Agent.Ethereum;
 using VaultGrid.Client.Operations;
 
 namespace VaultGrid.Agent.Wallets;
@@ -15,8 +16,15 @@ public static class WalletFrontEnd
     /// <param name="core">The client.</param>
     /// <param name="address">A port or a Unix socket.</param>
     /// <param name="sweeps">The accounts that it sweeps by itself.</param>
+    /// <param name="chain">With a blockchain node here, no own call pays an id of that chain twice, whatever the relay says.</param>
     /// <exception cref="AgentStartException">There are no pins.</exception>
-    public static void AddTo(AgentHost host, AgentCore core, EndPoint address, IReadOnlyDictionary<string, SweepOrder> sweeps)
+    public static void AddTo(
+        AgentHost host,
+        AgentCore core,
+        EndPoint address,
+        IReadOnlyDictionary<string, SweepOrder> sweeps,
+        ChainOptions? chain = null
+    )
     {
         if (core is not { Grid: { } grid, Identity: { } identity, Verifier: { } verifier })
             throw new AgentStartException(
@@ -24,7 +32,7 @@ public static class WalletFrontEnd
                 $"name the pins file in {GridPins.Variable}"
             );
 
-        var ownCalls = new OwnCalls(grid, identity, verifier);
+        var ownCalls = new OwnCalls(grid, identity, verifier, chain?.Node is null ? null : OpenGuard(host, core, chain));
         var verifying = new VerifyingTransport(new GridTransport(grid), grid, verifier, identity, (_, _) => { });
         var routes = new RestRoutes(OperationTable.All.Where(IsServed), new WalletTransport(verifying, ownCalls, core.Log));
         host.ServeHttp(new HttpFrontEnd("wallet", address, routes.AnswerAsync) { TakesGet = true });
@@ -35,6 +43,14 @@ public static class WalletFrontEnd
     /// <summary>Reads a sweep's order, as REST takes it.</summary>
     public static Outcome<SweepOrder> ReadSweepOrder(ReadOnlyMemory<byte> json) =>
         RequestBody.Parse(new ReadOnlySequence<byte>(json), OperationJson.Body<SweepOrder>());
+
+    private static SecondCallGuard OpenGuard(AgentHost host, AgentCore core, ChainOptions chain)
+    {
+        var directory = Path.Combine(core.StateDirectory, "wallet");
+        var pin = new Ethereum.ChainPin(chain, directory, core.Time, _ => { });
+        host.Own(pin);
+        return new SecondCallGuard(pin, directory, core.Time, core.Log);
+    }
 
     private static bool IsServed(IOperation operation) => Resources.Contains(operation.Route.Template.Split('/')[1]);
 

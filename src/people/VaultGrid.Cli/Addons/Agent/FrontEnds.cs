@@ -11,12 +11,13 @@ internal abstract class FrontEndOptions : OptionGroup
 
 internal static class FrontEnds
 {
-    public static IReadOnlyList<FrontEndOptions> Create() =>
-        [
-            // In the order of '--help'.
-            new WalletRestOptions(),
-            new Pkcs11Options(),
-            new JsonRpcOptions(),
-            new KmsOptions(),
-        ];
+    public static IReadOnlyList<FrontEndOptions> Create()
+    {
+        var ethereum = new JsonRpcOptions();
+        var wallet = new WalletRestOptions(ethereum.ChainOf);
+        ethereum.ShareChainWith(wallet);
+
+        // In the order of '--help'.
+        return [wallet, new Pkcs11Options(), ethereum, new KmsOptions()];
+    }
 }

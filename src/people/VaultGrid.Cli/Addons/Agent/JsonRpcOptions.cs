@@ -19,7 +19,8 @@ internal sealed class JsonRpcOptions : FrontEndOptions
     );
     private readonly Option<string?> _node = Inputs.Optional(
         "--chain-node URL",
-        $"The chain's node for --ethereum; a URL with an API key is better given in {NodeVariable}"
+        "Your own node of an EVM chain, through which --ethereum sends, and with which --wallet pays no id twice; "
+            + $"a URL with an API key is better given in {NodeVariable}"
     );
     private readonly Option<ulong?> _chain = Inputs.Optional<ulong?>(
         "--chain-id N",
@@ -31,27 +32,39 @@ internal sealed class JsonRpcOptions : FrontEndOptions
         EtherAmount.ToEther(EthereumOptions.DefaultMaxFee)
     );
 
+    private Option? _otherUser;
+
+    /// <summary>Lets another front end use the options of the chain's node.</summary>
+    public void ShareChainWith(FrontEndOptions other) => _otherUser = other.All.First();
+
+    public ChainOptions ChainOf(Invocation run)
+    {
+        if (run.Get(_chain) is 0 or > EthereumChain.MaxNumber)
+            throw CommandEndedException.Usage($"--chain-id is 1 to {EthereumChain.MaxNumber}");
+        return new() { Node = NodeOf(run.Get(_node) ?? Environment.GetEnvironmentVariable(NodeVariable)), ChainId = run.Get(_chain) };
+    }
+
     public override void AddTo(AgentHost host, AgentCore core, Invocation run)
     {
         if (run.Get(_address) is not { } address)
         {
-            if (All.FirstOrDefault(run.IsGiven) is { } stray)
+            Option[] shared = _otherUser is not null && run.IsGiven(_otherUser) ? [_node, _chain] : [];
+            if (All.Except(shared).FirstOrDefault(run.IsGiven) is { } stray)
                 throw CommandEndedException.Usage($"{stray.Name} goes with --ethereum");
             return;
         }
 
         if (run.Get(_keys) is not { Length: > 0 } keys)
             throw CommandEndedException.Usage("--ethereum needs --key, such as --key 1/treasury");
+        var chain = ChainOf(run);
         var options = new EthereumOptions(address, [.. keys.Select(AccountOf)])
         {
-            Node = NodeOf(run.Get(_node) ?? Environment.GetEnvironmentVariable(NodeVariable)),
-            ChainId = run.Get(_chain),
+            Node = chain.Node,
+            ChainId = chain.ChainId,
             MaxFee = run.Wei(_maxFee),
         };
         if (options is { Node: null, ChainId: null })
             throw CommandEndedException.Usage("--ethereum needs --chain-node", "or --chain-id alone, to sign without sending");
-        if (options.ChainId is 0 or > EthereumChain.MaxNumber)
-            throw CommandEndedException.Usage($"--chain-id is 1 to {EthereumChain.MaxNumber}");
         EthereumFrontEnd.AddTo(host, core, options);
     }
 

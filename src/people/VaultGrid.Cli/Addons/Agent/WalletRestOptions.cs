@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using VaultGrid.Agent;
+using VaultGrid.Agent.Ethereum;
 using VaultGrid.Agent.Wallets;
 using VaultGrid.Cli.Files;
 using VaultGrid.Client;
@@ -8,7 +9,7 @@ using VaultGrid.Client;
 namespace VaultGrid.Cli.Agents;
 
 /// <summary>The agent's options for the wallet's REST, and for sweeping.</summary>
-internal sealed class WalletRestOptions : FrontEndOptions
+internal sealed class WalletRestOptions(Func<Invocation, ChainOptions> chainOf) : FrontEndOptions
 {
     private readonly Option<string?> _address = Inputs.Optional(
         "--wallet ADDRESS",
@@ -22,7 +23,7 @@ internal sealed class WalletRestOptions : FrontEndOptions
     public override void AddTo(AgentHost host, AgentCore core, Invocation run)
     {
         if (run.Get(_address) is { } address)
-            WalletFrontEnd.AddTo(host, core, EndpointOf(address), SweepsOf(run.Get(_sweeps)));
+            WalletFrontEnd.AddTo(host, core, EndpointOf(address), SweepsOf(run.Get(_sweeps)), chainOf(run));
         else if (run.IsGiven(_sweeps))
             throw CommandEndedException.Usage("--sweep goes with --wallet");
     }

@@ -15,7 +15,7 @@ internal sealed class AgentChain : IDisposable
     private readonly SharedCall<Outcome<GasFees>> _fees = new() { OnThreadPool = true };
     private readonly Freshness _feeFreshness;
 
-    public AgentChain(ulong id, EthereumOptions options, TimeProvider time)
+    public AgentChain(ulong id, ChainOptions options, TimeProvider time)
     {
         (Id, MaxFee) = (id, options.MaxFee);
         if (options.Node is { } node)
@@ -33,7 +33,7 @@ internal sealed class AgentChain : IDisposable
 
     public ulong Id { get; }
 
-    /// <inheritdoc cref="EthereumOptions.MaxFee"/>
+    /// <inheritdoc cref="ChainOptions.MaxFee"/>
     public UInt256 MaxFee { get; }
 
     public Outcome<EvmChain> Node =>

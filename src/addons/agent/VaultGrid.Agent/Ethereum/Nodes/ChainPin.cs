@@ -9,7 +9,7 @@ namespace VaultGrid.Agent.Ethereum;
 /// Settles the one chain that transactions are signed for. Unless it is given, it is what the node named at first contact. That is kept
 /// on disk, so a node that names another chain later is refused, also after a restart. Thread-safe.
 /// </summary>
-internal sealed class ChainPin(EthereumOptions options, string directory, TimeProvider time, Action<string> log) : IDisposable
+internal sealed class ChainPin(ChainOptions options, string directory, TimeProvider time, Action<string> log) : IDisposable
 {
     private readonly SharedCall<Outcome<AgentChain>> _settling = new() { OnThreadPool = true };
     private volatile AgentChain? _chain;
