@@ -11,7 +11,12 @@ builder.Services.AddOptions<ExchangeOptions>().BindConfiguration("Exchange").Val
 builder.Services.ConfigureHttpJsonOptions(json =>
     json.SerializerOptions.RespectNullableAnnotations = json.SerializerOptions.RespectRequiredConstructorParameters = true
 );
-builder.Services.AddSingleton<Database>().AddSingleton<Ledger>().AddSingleton<Withdrawals>().AddSingleton<ApiToken>();
+builder
+    .Services.AddSingleton<Database>()
+    .AddSingleton<Ledger>()
+    .AddSingleton<Freezes>()
+    .AddSingleton<Withdrawals>()
+    .AddSingleton<ApiToken>();
 builder.Services.AddSingleton<Inbox>().AddSingleton<LedgerUpgrade>().AddSingleton<OwnNodes>().AddSingleton<Router>();
 builder.Services.AddHostedService<FeedReader>().AddHostedService<Bookkeeper>().AddHostedService<Payer>().AddHostedService<Collector>();
 

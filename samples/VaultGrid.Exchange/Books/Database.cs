@@ -15,6 +15,7 @@ internal sealed class Database : IDisposable
         CREATE TABLE IF NOT EXISTS feed (id INTEGER PRIMARY KEY CHECK (id = 1), cursor TEXT);
         CREATE TABLE IF NOT EXISTS inbox (id TEXT PRIMARY KEY, event TEXT, verdict TEXT, reason TEXT);
         CREATE TABLE IF NOT EXISTS transfer (id TEXT PRIMARY KEY, booking TEXT);
+        CREATE TABLE IF NOT EXISTS freeze (deposit TEXT PRIMARY KEY, version INTEGER, is_frozen INTEGER, moves INTEGER);
         CREATE TABLE IF NOT EXISTS notice (id TEXT PRIMARY KEY, type TEXT, account TEXT, customer TEXT);
         CREATE TABLE IF NOT EXISTS withdrawal (
             id TEXT PRIMARY KEY COLLATE NOCASE, customer TEXT, account TEXT, asset TEXT, amount TEXT, payee TEXT,

@@ -8,6 +8,7 @@ internal sealed class Bookkeeper(
     Database database,
     Inbox inbox,
     Ledger ledger,
+    Freezes freezes,
     LedgerUpgrade upgrade,
     OwnNodes nodes,
     Withdrawals withdrawals,
@@ -46,7 +47,7 @@ internal sealed class Bookkeeper(
         database.Commit(() =>
         {
             if (account is not null && news.Data.Deposit is { } deposit)
-                BookDeposit(news.Type, account, deposit, verdict);
+                BookDeposit(news, account, deposit, verdict);
             else if (account is not null && PaymentEnd.Of(news) is { } end)
                 BookEnd(account, end, verdict);
             return inbox.Remove(news);
@@ -66,16 +67,18 @@ internal sealed class Bookkeeper(
     }
 
     // What is only seen is never credited: its block can still be replaced.
-    private void BookDeposit(string type, string account, DepositStatus deposit, Verdict? verdict)
+    private void BookDeposit(GridEvent news, string account, DepositStatus deposit, Verdict? verdict)
     {
         nodes.Count(deposit.Id, verdict);
-        if (type == EventTypes.DepositFinal)
+        if (news.Type == EventTypes.DepositFinal)
             ledger.Book($"deposit {deposit.Id}", deposit.Reference ?? Ledger.House, account, deposit.Asset, Amount.Of(deposit.Amount));
-        if (type == EventTypes.DepositLost && deposit.WasFinal is true)
+        if (news.Type == EventTypes.DepositLost && deposit.WasFinal is true)
         {
             ledger.Reverse($"deposit {deposit.Id}", $"lost {deposit.Id}");
             nodes.Uncount(deposit.Id);
         }
+
+        freezes.Follow(news, account, deposit);
     }
 
     // The house pays all fees, and what operators send elsewhere. A sweep only moves money between the exchange's addresses.

@@ -2,7 +2,7 @@ namespace VaultGrid.Exchange;
 
 /// <summary>
 /// Brings the grid's events to the <see cref="Inbox"/>. A page and its cursor are one commit, so a kill loses none. After a restore of the
-/// grid's database, it begins again at the start of the feed.
+/// grid's database, it has the open orders compared with the wallet, and begins again at the start of the feed if its cursor is lost.
 /// </summary>
 internal sealed partial class FeedReader(
     IVaultGrid grid,
@@ -39,7 +39,15 @@ internal sealed partial class FeedReader(
         var query = new EventQuery
         {
             After = database.Query($"SELECT cursor FROM feed") is [[var cursor]] ? cursor : null,
-            Types = [EventTypes.DepositFinal, EventTypes.DepositLost, "payment"],
+            Types =
+            [
+                EventTypes.DepositFinal,
+                EventTypes.DepositLost,
+                EventTypes.DepositFrozen,
+                EventTypes.DepositUnfrozen,
+                "payment",
+                EventTypes.AlarmRaised,
+            ],
             Account = string.Join(',', options.Value.BookedAccounts()),
         };
         await upgrade.RenameEntriesAsync(query, cancellationToken);
@@ -49,6 +57,8 @@ internal sealed partial class FeedReader(
             {
                 foreach (var news in page.Items)
                 {
+                    if (news.Data.Alarm?.Kind == "database")
+                        withdrawals.ForgetFeed();
                     if (news.Data.Payment is { } payment)
                         withdrawals.Saw(payment);
                     if (news.Data.Deposit is not null || PaymentEnd.Of(news) is not null)

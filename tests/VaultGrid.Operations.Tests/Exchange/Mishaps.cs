@@ -166,6 +166,24 @@ internal sealed class Mishaps(ExchangeSite site, Customers customers, Random ran
             );
             return "the sample doubts both events";
         });
+        await FreezeAsync(real);
+    }
+
+    // The relay makes these events up, since the day has no reviewer. The second freeze is older than its end, and comes late.
+    private async Task FreezeAsync(GridEvent final)
+    {
+        var deposit = final.Data.Deposit!;
+        tell($"deposit {deposit.Id} is frozen, and cleared again");
+        await TellAsync(EventTypes.DepositFrozen, later: 1, moves: 1);
+        await TellAsync(EventTypes.DepositUnfrozen, later: 2, moves: 2);
+        site.Relay.Invent(final with { Type = EventTypes.DepositFrozen, Version = final.Version + 1 });
+
+        Task TellAsync(string type, int later, int moves) =>
+            site.UntilAsync(() =>
+            {
+                site.Relay.Invent(final with { Type = type, Version = final.Version + later });
+                return Task.FromResult(site.Sample.CountEntries($"freeze {deposit.Id} ?") >= moves ? null : $"the sample heeds {type}");
+            });
     }
 
     private async Task RejectAsync()

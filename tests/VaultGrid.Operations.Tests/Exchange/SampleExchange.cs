@@ -6,6 +6,7 @@ using System.Security.Cryptography.X509Certificates;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
+using Microsoft.Data.Sqlite;
 using CertificateRequest = System.Security.Cryptography.X509Certificates.CertificateRequest;
 
 namespace VaultGrid.Operations.Tests.Exchange;
@@ -88,6 +89,16 @@ internal sealed class SampleExchange : IAsyncDisposable
             },
         };
         File.WriteAllText(In("exchange.json"), JsonSerializer.Serialize(settings, Settable));
+    }
+
+    /// <summary>How many entries of its ledger have an id that fits a glob.</summary>
+    public long CountEntries(string pattern)
+    {
+        using var connection = new SqliteConnection($"Data Source={LedgerFile};Mode=ReadOnly;Pooling=False");
+        connection.Open();
+        using var command = new SqliteCommand("SELECT count(*) FROM entry WHERE id GLOB @pattern", connection);
+        command.Parameters.AddWithValue("@pattern", pattern);
+        return (long)command.ExecuteScalar()!;
     }
 
     /// <summary>Starts it. One that runs is killed first.</summary>
