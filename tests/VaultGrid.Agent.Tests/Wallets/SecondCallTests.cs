@@ -20,32 +20,30 @@ public sealed class SecondCallTests(AgentGrid grid) : IDisposable
     public void Dispose() => _pin?.Dispose();
 
     [Fact]
-    public async Task Relay_that_keeps_signatures_and_reports_failures_gets_an_id_paid_once()
+    public async Task Relay_that_keeps_signatures_and_reports_failures_gets_an_id_signed_once()
     {
         var account = await TestAccount.RuledAsync(grid, inWallet: true);
-        _relay.Lies[nameof(IVaultGrid.ExecuteApprovedAsync)] = (_, ask) => SendAndDenyAsync((Task<Outcome<RequestStatus>>)ask());
-        Refused(RefusalCode.PolicyRules, await PayAsync(account));
-        await account.Chain.MineAsync(8, Cancel);
+        var (denial, signatures) = (new Refusal(RefusalCode.PolicyRules, "no"), 0);
 
-        // The relay shows the wallet's next nonce for the same id, by ordering under another.
-        _relay.Lies.Clear();
+        // Each repetition is filed under a new id, and so has the next nonce.
         _relay.Lies[nameof(IWallet.SendAsync)] = (arguments, _) => OrderAnewAsync((PaymentOrder)arguments[1]!);
-        var again = await PayAsync(account);
+        _relay.Lies[nameof(IVaultGrid.ExecuteApprovedAsync)] = (_, ask) => KeepAndDenyAsync((Task<Outcome<RequestStatus>>)ask());
 
-        Assert.Equal(ReasonKind.PossiblyPaid, again.Refusal?.Reason?.Kind);
-        Assert.Equal((UInt256)(TestAccount.Ether / 10), await account.PaidAsync());
+        Refused(RefusalCode.PolicyRules, await PayAsync(account));
+        Assert.Equal(ReasonKind.PossiblyPaid, (await PayAsync(account)).Refusal?.Reason?.Kind);
+        Assert.Equal(1, signatures);
 
         async Task<Outcome<PaymentStatus>> OrderAnewAsync(PaymentOrder order) =>
-            await grid.Client.Wallet.SendAsync(account.Wallet!, order with { Id = "anew" }, Cancel).Must() with
+            await grid.Client.Wallet.SendAsync(account.Wallet!, order with { Id = $"anew-{signatures}" }, Cancel).Must() with
             {
                 Id = Id,
             };
 
-        async Task<Outcome<RequestStatus>> SendAndDenyAsync(Task<Outcome<RequestStatus>> signing)
+        async Task<Outcome<RequestStatus>> KeepAndDenyAsync(Task<Outcome<RequestStatus>> signing)
         {
-            var signed = (await signing.Must()).Signature!.RawTransaction!.Value;
-            await account.Chain.CallAsync("eth_sendRawTransaction", $"0x{Convert.ToHexStringLower(signed.Span)}");
-            return new Refusal(RefusalCode.PolicyRules, "no");
+            Assert.NotNull((await signing.Must()).Signature);
+            signatures++;
+            return denial;
         }
     }
 

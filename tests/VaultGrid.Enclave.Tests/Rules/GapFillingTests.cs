@@ -167,7 +167,7 @@ public sealed class GapFillingTests : IAsyncLifetime
         await SignsAsync(call, Filler(3));
         await _node.RefusesAsync(RefusalCode.RequestMalformed, Fill(call, Filler(4)));
         await _node.RefusesAsync(RefusalCode.RequestMalformed, Fill(call, Payment));
-        await _node.RefusesAsync(RefusalCode.RequestMalformed, Fill(call, Payment, fillsGap: false));
+        await _node.RefusesAsync(RefusalCode.RequestAction, Fill(call, Payment, fillsGap: false));
         await _node.RefusesAsync(RefusalCode.CallExpired, call);
 
         _time.Advance(TimeSpan.FromMinutes(31));
