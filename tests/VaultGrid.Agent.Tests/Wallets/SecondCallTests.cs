@@ -84,7 +84,7 @@ public sealed class SecondCallTests(AgentGrid grid) : IDisposable
     public void Journal_drops_a_record_that_a_crash_cut_short_and_keeps_a_month()
     {
         var time = new ManualTime();
-        MadeCall[] calls = [new(1, 2, 3), new(1, 4, 5)];
+        MadeCall[] calls = [new(1, 2, 3), new(1, 2, 5)];
         new CallJournal(_directory, time).Add(calls[0]);
         File.AppendAllBytes(Directory.GetFiles(_directory).Single(), RandomNumberGenerator.GetBytes(17));
         new CallJournal(_directory, time).Add(calls[1]);
@@ -98,6 +98,24 @@ public sealed class SecondCallTests(AgentGrid grid) : IDisposable
         }
 
         Assert.Empty(new CallJournal(_directory, time).Of(1));
+    }
+
+    [Fact]
+    public void Order_that_is_repeated_is_never_forgotten_and_only_its_last_nonce_is_in_doubt()
+    {
+        var time = new ManualTime();
+        var (journal, last) = (new CallJournal(_directory, time), new MadeCall(1, 7, 3));
+        journal.Add(last with { Nonce = 2 });
+        journal.Add(last);
+        Assert.Equal([last], journal.Of(1));
+
+        for (var hour = 0; hour < 40 * 24; hour += 6)
+        {
+            time.Advance(TimeSpan.FromHours(6));
+            journal.Renew(last);
+        }
+
+        Assert.Equal(Enumerable.Repeat(last, 31), journal.Of(1));
     }
 
     // Each call has a new guard, which knows only what is on the disk.

@@ -154,6 +154,7 @@ public sealed class ScreenedSigningTests : IAsyncLifetime
 
         await RefusesAsync(RefusalCode.ScreeningWaits, Instead(Asked(paid, isOwnCall: false), faster));
         await SignsAsync(Instead(Asked(paid, isOwnCall: false), Transaction(wei: 0, to: self, price: 200)));
+        await SignsAsync(Covered(paid, Transaction(wei: 0, to: self, price: 200)));
         await SignsAsync(Instead(Asked(paid, isOwnCall: false, Clear(paid)), faster));
     }
 
@@ -288,7 +289,11 @@ public sealed class ScreenedSigningTests : IAsyncLifetime
     private PerformCall Instead(PerformCall request, SigningSubject.EthereumTransaction next) =>
         Beside(new ReplacementDocument(request.Request, default, Hash256.Sha256(next.Unsigned.Span)).ToBytes(), request.Approvals, next);
 
-    private PerformCall Covered(SigningSubject.EthereumTransaction first, SigningSubject.EthereumTransaction next, Approval verdict)
+    private PerformCall Covered(
+        SigningSubject.EthereumTransaction first,
+        SigningSubject.EthereumTransaction next,
+        params Approval[] verdicts
+    )
     {
         var subject = new SigningSubject.Document(SigningAlgorithm.EthereumTransaction, Hash256.Sha256(first.Unsigned.Span));
         var terms = new ReplacementTerms(21_000 * 300, Now.AddHours(1));
@@ -296,7 +301,7 @@ public sealed class ScreenedSigningTests : IAsyncLifetime
         var call = new CallDocument(_payouts.Call(SignParameters.Action, _key.Hash, parameters), parameters);
         return Beside(
             new ReplacementDocument(call.ToBytes(), first.Unsigned, Hash256.Sha256(next.Unsigned.Span)).ToBytes(),
-            [verdict],
+            verdicts,
             next
         );
     }

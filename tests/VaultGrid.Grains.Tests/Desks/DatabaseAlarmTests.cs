@@ -23,6 +23,9 @@ public sealed class DatabaseAlarmTests : PayingDeskTests
         }
 
         await Scene.Mishaps.FailOverAsync(World.Dice.For("failover"));
+        Desk.Estate.Home.Database.IsFull = true;
+        await World.SleepAsync(120);
+        Desk.Estate.Home.Database.IsFull = false;
 
         await InsistAsync("the alarm", async () =>
         {

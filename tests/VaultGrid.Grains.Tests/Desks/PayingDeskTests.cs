@@ -77,7 +77,7 @@ public abstract class PayingDeskTests : SimulatedDeskTests
         Assert.Equal(ReasonKind.Underpriced, (await GetAsync(id)).Reason?.Kind);
     }
 
-    private PaymentOrder OrderOf(string id, string amount) =>
+    private protected PaymentOrder OrderOf(string id, string amount) =>
         new()
         {
             Id = id,

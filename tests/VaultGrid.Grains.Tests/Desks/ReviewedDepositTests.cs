@@ -87,35 +87,42 @@ public sealed class ReviewedDepositTests : SimulatedDeskTests
     [Theory, InlineData("evm", false), InlineData("evm", true), InlineData("bitcoin", false), InlineData("bitcoin", true)]
     public async Task Frozen_deposit_is_refused_and_returned_without_being_called_clean(string chain, bool isSwept)
     {
-        await OpenAsync($"{chain}+treasury+screening+slow-polls");
-        var address = await AddressOfAsync("alerted");
-        Ledger.Pay(address, Chain.Coin.Units(2));
-        var deposit = await UntilAsync("alerted", "2", DepositStates.Final);
+        var deposit = await OpenWithDepositAsync(chain);
         if (isSwept)
-            await SweepDownToAsync(address, 0);
-        await DecideAsync(deposit, ReviewDecision.Freeze);
-        var order = new PaymentOrder
-        {
-            Id = DepositReturns.IdsOf(deposit).First(),
-            To = Ledger.StrangerAddress(903),
-            Amount = PaymentOrder.All,
-            Unlisted = true,
-        };
+            await SweepDownToAsync(await AddressOfAsync("alerted"), 0);
+        await Scene.Mishaps.CopyAsync();
 
-        await DecideAsync(deposit, ReviewDecision.Refuse);
-        await UntilAsync("alerted", "2", DepositStates.Frozen);
+        await FreezeAndRefuseAsync(deposit);
         await DemandKeptAsync(isSwept ? 2 : 0);
-        await InsistAsync("the order", async () =>
-        {
-            var refused = await Business.Reviews.FindAsync(deposit);
-            var ordered = await Wallet.SendAsync(refused.Payer!, order, VaultSite.Cancellation).OrSetback();
-            await Scene.Estate.Admins.ApproveAsync(Scene.Estate.Home, ordered.RequestId!.Value);
-        });
+        await ReturnAsync(deposit);
+        if (!isSwept)
+            return;
 
+        await Scene.Mishaps.FailOverAsync(Scene.World.Dice.For("forgotten return"));
+        await Scene.World.SleepAsync(120);
+        await InsistAsync("the repair", () => Business.Operator.RepairAsync(mayAcceptLacks: false));
+
+        // The watcher may have read the return's block before the account had the return back. It looks again at the next payment.
+        await Business.Withdrawals.FollowAsync(Business.Orders.Small(Desk.Hot));
         await UntilAsync("alerted", "2", DepositStates.Returned);
-        Assert.InRange(Chain.Coin.BalanceOf(order.To), 1.99m, 2);
         await DemandKeptAsync(0);
         await DemandEventsAsync(deposit, "held final frozen refused returned");
+    }
+
+    [Fact]
+    public async Task Frozen_deposit_that_was_swept_out_of_its_account_is_returned_from_that_account()
+    {
+        var deposit = await OpenWithDepositAsync("evm");
+        var sweeper = await Sweeper.OpenAsync(Desk.Grid, Desk.Backend, Desk.Hot.Name, Desk.Verifier, VaultSite.Cancellation).OrSetback();
+        await InsistAsync("the sweep", async () =>
+        {
+            await sweeper.SweepAsync(new() { To = Desk.Accounts[1].Address }, VaultSite.Cancellation).OrSetback();
+            var sweeps = await Wallet.ListSweepsAsync(Desk.Hot.Name, new(), VaultSite.Cancellation).OrSetback();
+            Setbacks.Unless(sweeps.Items is [{ State: "final" }], string.Join("; ", sweeps.Items));
+        });
+
+        await FreezeAndRefuseAsync(deposit);
+        await ReturnAsync(deposit);
     }
 
     private static decimal Coins(string amount) => decimal.Parse(amount, CultureInfo.InvariantCulture);
@@ -153,6 +160,42 @@ public sealed class ReviewedDepositTests : SimulatedDeskTests
         await DemandKeptAsync(moved);
         await DecideAsync(deposit, ReviewDecision.Clear);
         await DemandKeptAsync(0);
+    }
+
+    private async Task<string> OpenWithDepositAsync(string chain)
+    {
+        await OpenAsync($"{chain}+treasury+screening+slow-polls");
+        Ledger.Pay(await AddressOfAsync("alerted"), Chain.Coin.Units(2));
+        return await UntilAsync("alerted", "2", DepositStates.Final);
+    }
+
+    private async Task FreezeAndRefuseAsync(string deposit)
+    {
+        await DecideAsync(deposit, ReviewDecision.Freeze);
+        await DecideAsync(deposit, ReviewDecision.Refuse);
+        await UntilAsync("alerted", "2", DepositStates.Frozen);
+    }
+
+    private async Task ReturnAsync(string deposit)
+    {
+        var order = new PaymentOrder
+        {
+            Id = DepositReturns.IdsOf(deposit).First(),
+            To = Ledger.StrangerAddress(903),
+            Amount = PaymentOrder.All,
+            Unlisted = true,
+        };
+        await InsistAsync("the order", async () =>
+        {
+            var payer = (await Business.Reviews.FindAsync(deposit)).Payer!;
+            var ordered = await new OrderVerifier(Desk.Grid, Desk.Verifier).SendAsync(payer, order, VaultSite.Cancellation).OrSetback();
+            await Scene.Estate.Admins.ApproveAsync(Scene.Estate.Home, ordered.Status.RequestId!.Value);
+        });
+
+        await UntilAsync("alerted", "2", DepositStates.Returned);
+        Assert.InRange(Chain.Coin.BalanceOf(order.To), 1.99m, 2);
+        await DemandKeptAsync(0);
+        await DemandEventsAsync(deposit, "held final frozen refused returned");
     }
 
     private async Task<string> AddressOfAsync(string customer) =>

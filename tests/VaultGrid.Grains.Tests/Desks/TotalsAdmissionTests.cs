@@ -40,6 +40,35 @@ public sealed class TotalsAdmissionTests : PayingDeskTests
     }
 
     [Fact]
+    public async Task Order_that_is_refused_after_its_admission_keeps_no_room()
+    {
+        await OpenPayingDeskAsync("evm+total+slow-polls");
+        await PayByOwnCallAsync("twin");
+        Assert.StartsWith("wallet.conflict", await PayByOwnCallAsync("TWIN", "3").WhyNot(), StringComparison.Ordinal);
+
+        Assert.NotNull((await PayByOwnCallAsync("fits", "2")).Hash);
+    }
+
+    [Fact]
+    public async Task Payment_whose_signature_was_lost_with_its_order_is_not_counted_against_its_repetition()
+    {
+        await OpenPayingDeskAsync("evm+total+slow-polls");
+        await Scene.Mishaps.CopyAsync();
+        var payer = await PayerAsync();
+        var crashing = payer.GuardedBy(
+            async (_, _, _) =>
+            {
+                await Scene.Mishaps.FailOverAsync(World.Dice.For("failover"));
+                return null;
+            }
+        );
+        Assert.NotNull((await crashing.PayAsync(OrderOf("large", "3"), Cancellation)).Refusal);
+
+        await InsistAsync("the repetition", () => PayByOwnCallAsync("large", "3"));
+        await UntilAsync("large", Final);
+    }
+
+    [Fact]
     public async Task Order_that_no_permit_allows_is_refused_before_it_is_stored()
     {
         await OpenPayingDeskAsync("evm+each+slow-polls");

@@ -9,6 +9,7 @@ internal sealed record Allowance(string Name, string Page, string Words)
     private const string Rules = "docs/build/rules.md";
 
     public static readonly Allowance PartOfTotal = new(nameof(PartOfTotal), RuleFiles, "The others have only their parts");
+    public static readonly Allowance NewHolderWaits = new(nameof(NewHolderWaits), RuleFiles, "A new holder has no part");
     public static readonly Allowance EighthOfTotal = new(nameof(EighthOfTotal), RuleFiles, "Up to an eighth of the total counts as spent");
     public static readonly Allowance CountedAgain = new(nameof(CountedAgain), RuleFiles, "They count it n − f times");
     public static readonly Allowance CountsLost = new(nameof(CountsLost), RuleFiles, "The node signs nothing for somewhat over a period");

@@ -3,7 +3,11 @@ namespace VaultGrid.Simulation;
 /// <summary>Something that is true at times, and remembers when it last was.</summary>
 internal sealed class Condition(World world)
 {
+    // The grid's background work needs so long a pause.
+    private static readonly TimeSpan Calm = TimeSpan.FromSeconds(10);
+
     private TimeSpan _lastTrue = TimeSpan.MinValue;
+    private TimeSpan _lastCalm;
     private int _running;
 
     public bool IsSet
@@ -11,7 +15,7 @@ internal sealed class Condition(World world)
         get;
         set
         {
-            if (field)
+            if (field || value)
                 Touch();
             field = value;
         }
@@ -19,12 +23,21 @@ internal sealed class Condition(World world)
 
     public bool WasTrueSince(TimeSpan time) => IsSet || _running > 0 || _lastTrue >= time;
 
+    /// <summary>True if it has been false for some seconds on end, all after a time.</summary>
+    public bool HasPausedSince(TimeSpan time) => (WasTrueSince(world.Now - Calm) ? _lastCalm : world.Now) - Calm >= time;
+
     /// <summary>Makes it true for this instant.</summary>
-    public void Touch() => _lastTrue = world.Now;
+    public void Touch()
+    {
+        if (!WasTrueSince(world.Now - Calm))
+            _lastCalm = world.Now;
+        _lastTrue = world.Now;
+    }
 
     /// <summary>Makes it true while some work runs.</summary>
     public async Task DuringAsync(Func<Task> work)
     {
+        Touch();
         _running++;
         try
         {
@@ -32,8 +45,8 @@ internal sealed class Condition(World world)
         }
         finally
         {
-            _running--;
             Touch();
+            _running--;
         }
     }
 }

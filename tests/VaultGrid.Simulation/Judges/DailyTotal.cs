@@ -103,6 +103,9 @@ internal sealed class DailyTotal(Estate estate, decimal limit)
         left -= Parts * Recent(since).Where(claim => claim.MetTrouble).Sum(claim => claim.MaxCost);
         yield return (left, Allowance.CountedAgain);
 
+        if (estate.HolderChanges is [.., var change] && !Troubles[Part.Grid].HasPausedSince(change))
+            yield return (-limit, Allowance.NewHolderWaits);
+
         if (Troubles.CountsLost.WasTrueSince(since - LongestCount))
             yield return (-limit, Allowance.CountsLost);
     }

@@ -60,11 +60,12 @@ public static class CallCheck
     ) => Check(call, parameters, cluster, now, authorities, certificates, permit).Then<Done>(_ => default(Done));
 
     /// <summary>
-    /// As <see cref="Authorise"/>, for a transaction that fills one of the call's <see cref="SubjectParameters.Gaps"/>: the call counts
-    /// until their end.
+    /// As <see cref="Authorise"/>, for a filler of one of the call's <see cref="SubjectParameters.Gaps"/>, or one of its
+    /// <see cref="SubjectParameters.Replacements"/>: the call counts until their end.
     /// </summary>
-    public static Outcome<Done> AuthoriseFiller(
+    public static Outcome<Done> AuthoriseCovered(
         CallDocument document,
+        bool fillsGap,
         ClusterId cluster,
         DateTimeOffset now,
         TrustedAuthorities authorities,
@@ -75,24 +76,8 @@ public static class CallCheck
         ArgumentNullException.ThrowIfNull(document);
         if (!SubjectParameters.Parse(document.Parameters.Span).Is(out var asked, out var refusal))
             return refusal;
-        return Check(document.Call, document.Parameters.Span, cluster, now, authorities, certificates, permit, asked.Gaps?.Until)
-            .Then<Done>(_ => default(Done));
-    }
-
-    /// <summary>The same for a replacement of the call's transaction, until the end of its <see cref="ReplacementTerms"/>.</summary>
-    public static Outcome<Done> AuthoriseReplacement(
-        CallDocument document,
-        ClusterId cluster,
-        DateTimeOffset now,
-        TrustedAuthorities authorities,
-        CertificateCache certificates,
-        Func<CallBody, RoleCertificate, Outcome<Done>> permit
-    )
-    {
-        ArgumentNullException.ThrowIfNull(document);
-        if (!SubjectParameters.Parse(document.Parameters.Span).Is(out var asked, out var refusal))
-            return refusal;
-        return Check(document.Call, document.Parameters.Span, cluster, now, authorities, certificates, permit, asked.Replacements?.Until)
+        var until = fillsGap ? asked.Gaps?.Until : asked.Replacements?.Until;
+        return Check(document.Call, document.Parameters.Span, cluster, now, authorities, certificates, permit, until)
             .Then<Done>(_ => default(Done));
     }
 

@@ -43,13 +43,17 @@ internal sealed class CallGate(EnclaveClock clock, CertificateGate certificates)
     public Outcome<RuleAsker> Asker(CallDocument document, VaultKey key, VaultState state, ApprovedRequest? covered)
     {
         RoleCertificate? client = null;
-        var (cluster, authorities) = (state.Node.Cluster, state.Authorities!);
-        var authorised = covered switch
-        {
-            null => Authorise(document.Call, document.Parameters.Span, state, Permit),
-            { FillsGap: true } => CallCheck.AuthoriseFiller(document, cluster, clock.Now, authorities, certificates.Cache, Permit),
-            _ => CallCheck.AuthoriseReplacement(document, cluster, clock.Now, authorities, certificates.Cache, Permit),
-        };
+        var authorised = covered is null
+            ? Authorise(document.Call, document.Parameters.Span, state, Permit)
+            : CallCheck.AuthoriseCovered(
+                document,
+                covered.FillsGap,
+                state.Node.Cluster,
+                clock.Now,
+                state.Authorities!,
+                certificates.Cache,
+                Permit
+            );
         return authorised.Then<RuleAsker>(_ => new RuleAsker(document.Hash(), [], client));
 
         Outcome<Done> Permit(CallBody body, RoleCertificate caller)

@@ -17,6 +17,10 @@ public interface ITotalsAdmissionGrain : IGrainWithStringKey
     /// <summary>Holders have counted a payment by now, or never will. Where this is lost, the claim runs out.</summary>
     [Alias("settle"), OneWay]
     Task SettleAsync(string payment, CancellationToken cancellationToken);
+
+    /// <summary>The key has new holders. They are made to pool until each has taken the counts over.</summary>
+    [Alias("holders-changed"), OneWay]
+    Task NoticeNewHoldersAsync(ClusterId cluster, KeyId name, CancellationToken cancellationToken);
 }
 
 /// <summary>What a payment would take of its key's totals.</summary>

@@ -68,15 +68,7 @@ internal sealed partial class SharedKeyGrain
     private async Task<Survey> SurveyPoliciesAsync(CancellationToken cancellationToken)
     {
         var survey = await CatchUpAsync(Known().Value, cancellationToken);
-        var claims = survey.Holdings.Told.Select(said => new PolicyClaim(said.Node, said.Policy, said.PolicyNumber));
-        _policyClaims.Record(claims, survey.Key.Policy.Number, desk.Time.GetUtcNow());
+        _policyClaims.Record(survey.Holdings.Told, survey.Key.Policy.Number, desk.Time.GetUtcNow());
         return survey;
-    }
-
-    // A holder that waits for witnesses states its old policy, but will take the change that it has stored, and no other.
-    private void RecordStoredChange(ChangePolicyRequest change, IEnumerable<NodeId> holders, KnownKey key)
-    {
-        var claims = holders.Select(node => new PolicyClaim(node, change.NextPolicy, key.Policy.Number + 1));
-        _policyClaims.Record(claims, key.Policy.Number, desk.Time.GetUtcNow());
     }
 }

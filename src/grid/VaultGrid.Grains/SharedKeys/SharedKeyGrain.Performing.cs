@@ -45,11 +45,9 @@ internal sealed partial class SharedKeyGrain
                 blames.Add(node, why.Code.Name());
         }
 
-        if (document.Request is ChangePolicyRequest change)
-        {
-            var waiting = asked.Where(pair => pair.Outcome.Refusal?.Code == RefusalCode.WitnessPending);
-            RecordStoredChange(change, waiting.Select(pair => pair.Node), key);
-        }
+        var refusals = asked.Select(pair => pair.Outcome.Refusal).OfType<Refusal>().ToList();
+        if (document.Request is ChangePolicyRequest change && refusals is [_, ..] && refusals.TrueForAll(why => why.Code.IsRetriable()))
+            _policyClaims.RecordUnanswered(change, desk.Time.GetUtcNow());
 
         ImmutableArray<HolderRecord> records = [.. asked.Where(pair => pair.Outcome.Refusal is null).Select(pair => pair.Outcome.Value)];
         var isDeletion = document.Request is DeleteKeyRequest;

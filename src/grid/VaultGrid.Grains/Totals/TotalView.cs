@@ -37,6 +37,9 @@ internal sealed class TotalView
     public IEnumerable<(NodeId Node, DateTimeOffset Until)> Blind =>
         _counts.Where(one => one.Count.BlindUntil >= Now).Select(one => (one.Node, one.Count.BlindUntil));
 
+    /// <summary>True while a holder admits nothing, because it has yet to take the others' counts over.</summary>
+    public bool HasNewHolder => _counts.Exists(one => one.Count.NewUntil >= Now);
+
     /// <summary>False where fewer have stated it than sign together, so that nothing is known to be available.</summary>
     public bool HasSigners => (IsDealt ? _counts.DistinctBy(one => one.Node.Cluster).Count() : _counts.Count) >= Signers;
 

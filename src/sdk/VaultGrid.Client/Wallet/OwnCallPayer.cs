@@ -127,7 +127,8 @@ public sealed class OwnCallPayer
     }
 
     /// <summary>
-    /// Orders a payment and signs it, by a call that also covers its speed-ups and its cancellation for a day, up to its fee ceiling.
+    /// Orders a payment and signs it, by a call that also covers its speed-ups and its cancellation up to its fee ceiling, for a
+    /// day or until the order expires.
     /// After any failure, repeat it with the same order. One that the rules refuse keeps neither a nonce nor its id.
     /// One that still waits for screening after five seconds is answered <c>unsigned</c>: repeat it once it is cleared.
     /// </summary>
@@ -218,9 +219,10 @@ public sealed class OwnCallPayer
 
         // A sweeper checks the deposits again before each replacement, so its call covers none.
         var mayCover = payeePath is null && payment.Sweep is null;
+        var dayEnd = _time.GetUtcNow() + ReplacementsLife;
         var replacements =
             mayCover && PaymentCheck.CeilingOf(Family, payment, order) is { } ceiling
-                ? new ReplacementTerms(ceiling, _time.GetUtcNow() + ReplacementsLife)
+                ? new ReplacementTerms(ceiling, order?.Expires < dayEnd ? order.Expires.Value : dayEnd)
                 : null;
         var signed = await CallAsync(asked with { Replacements = replacements }, transaction, cancellationToken).ConfigureAwait(false);
 

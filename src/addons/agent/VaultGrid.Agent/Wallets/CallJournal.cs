@@ -39,9 +39,23 @@ internal sealed class CallJournal
         }
     }
 
-    /// <summary>The calls for an order, oldest first.</summary>
-    public List<MadeCall> Of(UInt128 order) =>
-        [.. _days.Values.Where(day => day.Orders.Contains(order)).SelectMany(day => day.Calls).Where(call => call.Order == order)];
+    // Never an earlier day, so that the files keep the order of the calls.
+    private DateOnly Today => _days.Keys.Append(DateOnly.FromDateTime(_time.GetUtcNow().UtcDateTime)).Max();
+
+    /// <summary>An order's calls for its last nonce, oldest first. Any earlier nonce was ruled out before they were made.</summary>
+    public List<MadeCall> Of(UInt128 order)
+    {
+        var days = _days.Values.Where(day => day.Orders.Contains(order));
+        List<MadeCall> calls = [.. days.SelectMany(day => day.Calls).Where(call => call.Order == order)];
+        return calls[(calls.FindLastIndex(call => call.Nonce != calls[^1].Nonce) + 1)..];
+    }
+
+    /// <summary>Stores a call again, at most daily, so that an order isn't forgotten while a backend repeats it.</summary>
+    public void Renew(MadeCall call)
+    {
+        if (LastOrderOf(call) == call.Order && _days.GetValueOrDefault(Today)?.Orders.Contains(call.Order) is not true)
+            Add(call);
+    }
 
     /// <summary>The order of the last call for this very transaction. A nonce that was given back may go to an equal order.</summary>
     public UInt128 LastOrderOf(MadeCall call) =>
@@ -50,8 +64,7 @@ internal sealed class CallJournal
     /// <summary>Stores a call durably.</summary>
     public void Add(MadeCall call)
     {
-        // Never an earlier day, so that the files keep the order of the calls.
-        var today = _days.Keys.Append(DateOnly.FromDateTime(_time.GetUtcNow().UtcDateTime)).Max();
+        var today = Today;
         if (!_days.TryGetValue(today, out var day))
         {
             DurableFile.Write(PathOf(today), []);

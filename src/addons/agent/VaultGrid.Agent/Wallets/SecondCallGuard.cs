@@ -12,6 +12,7 @@ namespace VaultGrid.Agent.Wallets;
 internal sealed class SecondCallGuard(Ethereum.ChainPin pin, string directory, TimeProvider time, Action<string> log)
 {
     private const string EvmPrefix = "eip155:";
+    private const string WayOut = "if an explorer shows that something else has used that nonce, you can also order under a new id";
 
     // Beyond the states that a full node keeps.
     private const uint MaxBlocksRead = 2048;
@@ -19,6 +20,7 @@ internal sealed class SecondCallGuard(Ethereum.ChainPin pin, string directory, T
     private readonly Lock _lock = new();
     private readonly CallJournal _journal = new(directory, time);
     private readonly HashSet<string> _unguarded = [];
+    private readonly RecentlyUsed<UInt128, string> _warned = new(capacity: 10_000);
 
     /// <summary>True if a call was made for this order.</summary>
     public bool Knows(WalletAccountStatus account, string id) => CallsOf(OrderOf(account, id)).Count > 0;
@@ -81,11 +83,21 @@ internal sealed class SecondCallGuard(Ethereum.ChainPin pin, string directory, T
     private static UInt128 Digest(string tag, string text) =>
         BinaryPrimitives.ReadUInt128BigEndian(Hash256.Of(tag, Encoding.UTF8.GetBytes(text)).AsSpan());
 
-    private static Refusal MayBePaid(string id, ulong nonce, string why) =>
-        new(RefusalCode.GridUnavailable, $"'{id}' may be paid already, by an earlier call for nonce {nonce}: {why}")
+    // The code asks for a repetition, as for a stranger, since a backend may refund on any other.
+    private Refusal MayBePaid(string id, MadeCall call, string why)
+    {
+        var detail = $"'{id}' may be paid already, by an earlier call for nonce {call.Nonce}: {why}";
+        lock (_lock)
         {
-            Reason = new(ReasonKind.PossiblyPaid) { Nonce = (long)nonce },
-        };
+            if (_journal.Of(call.Order).Contains(call))
+                _journal.Renew(call);
+            if (_warned.Find(call.Order) != detail)
+                log($"warning: wallet: {detail}");
+            _warned.Set(call.Order, detail);
+        }
+
+        return new(RefusalCode.GridUnavailable, detail) { Reason = new(ReasonKind.PossiblyPaid) { Nonce = (long)call.Nonce } };
+    }
 
     private List<MadeCall> CallsOf(UInt128 order)
     {
@@ -119,13 +131,13 @@ internal sealed class SecondCallGuard(Ethereum.ChainPin pin, string directory, T
         {
             var found = await FindFinalAsync(node, AddressOf(account), call.Nonce, cancellationToken);
             if (!found.Is(out var mined, out var refusal))
-                return MayBePaid(id, call.Nonce, refusal.Detail);
+                return MayBePaid(id, call, $"{refusal.Detail}; {WayOut}");
             if (TermsOf(mined.From, mined.To, mined.Value, mined.Data) != call.Terms)
                 continue;
             lock (_lock)
             {
                 if (_journal.LastOrderOf(call) == call.Order)
-                    return MayBePaid(id, call.Nonce, $"transaction {mined.Hash} has paid the same with that nonce; don't refund the order");
+                    return MayBePaid(id, call, $"transaction {mined.Hash} has paid the same with that nonce; don't refund the order");
             }
         }
 
@@ -144,7 +156,7 @@ internal sealed class SecondCallGuard(Ethereum.ChainPin pin, string directory, T
         if (!(await node.NonceAsync(address, BlockTag.At(final), cancellationToken)).Is(out var next, out refusal))
             return refusal;
         if (next <= nonce)
-            return new Refusal(RefusalCode.ChainUnknown, "repeat the order once a final block has used that nonce");
+            return new Refusal(RefusalCode.ChainUnknown, "repeat the order once another payment with that nonce is final");
         if (!(await node.FindNonceAsync(address, nonce, final, MaxBlocksRead, cancellationToken)).Is(out var block, out refusal))
             return refusal;
         return block.Transactions.FirstOrDefault(transaction => transaction.Nonce == nonce) is { } mined

@@ -9,7 +9,7 @@ public enum ReasonKind
     /// <summary>The blockchain nodes don't answer, or disagree.</summary>
     ChainUnavailable,
 
-    /// <summary>Another payment took the same nonce or coins at the same moment.</summary>
+    /// <summary>Another payment took the same nonce, coins or room in a total at the same moment.</summary>
     Contention,
 
     /// <summary>The account's replicated log had entries that this server had not read yet.</summary>
@@ -27,7 +27,7 @@ public enum ReasonKind
     /// <summary>The wallet is still reading the transactions that the address sent without the wallet.</summary>
     HistoryUnread,
 
-    /// <summary>A transaction unknown to the wallet may have paid this order, so don't refund. Fact: <c>transaction</c>.</summary>
+    /// <summary>A transaction unknown to the wallet may have paid this order, so don't refund. Fact: <c>transaction</c> or <c>nonce</c>.</summary>
     PossiblyPaid,
 
     /// <summary>The request needs more approvals.</summary>

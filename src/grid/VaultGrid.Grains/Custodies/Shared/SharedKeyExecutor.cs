@@ -66,6 +66,10 @@ internal sealed class SharedKeyExecutor(
         {
             var holders = EnclaveDocuments.Certified(known.Certified.Span).Value.Version.Holders;
             await totals.PoolAsync(key, rules, [.. holders.Select(holder => holder.Node)], cancellationToken);
+
+            // That goes on in the background, if a holder was away.
+            var admission = grains.GetGrain<ITotalsAdmissionGrain>(key.ToString());
+            admission.NoticeNewHoldersAsync(holders[0].Node.Cluster, policy.KeyId, CancellationToken.None).Ignore();
         }
     }
 

@@ -45,21 +45,24 @@ internal sealed class OrderIntake(
             return doubt;
         var prepared = await writer.ValidateAndDraftAsync(order, cancellationToken);
 
-        if (order is { CallerSigns: true, Sweep: null } && prepared.Then(Build).Is(out var trial, out _))
-        {
-            if (await checks.BeforeOwnCallAsync(trial, cancellationToken) is { } unsignable)
-                prepared = unsignable;
-        }
+        if (order is not { CallerSigns: true, Sweep: null } || !prepared.Then(Build).Is(out var trial, out _))
+            return await StoreAsync();
 
-        if (order.Sweep is null)
+        if (await checks.BeforeOwnCallAsync(trial, cancellationToken) is { } unsignable)
+            prepared = unsignable;
+        var stored = await StoreAsync();
+        if (stored.Refusal is not null)
+            checks.AfterAttempt(trial);
+        return stored;
+
+        async Task<Outcome<Payment>> StoreAsync()
         {
-            if (await checks.BeforeOrderAsync(writer.PayeeAndAmountOf(order), prepared.Refusal) is { } held)
+            if (order.Sweep is null && await checks.BeforeOrderAsync(writer.PayeeAndAmountOf(order), prepared.Refusal) is { } held)
                 return held;
+            if (!prepared.Is(out var build, out var refusal))
+                return refusal;
+            return await nonces.AssignAtOrderAsync(order, () => Build(build), cancellationToken);
         }
-
-        if (!prepared.Is(out var build, out var refusal))
-            return refusal;
-        return await nonces.AssignAtOrderAsync(order, () => Build(build), cancellationToken);
 
         Outcome<Payment> Build(Func<Outcome<Payment>> draft) => draft().Then(WithScreening);
 

@@ -93,7 +93,7 @@ internal sealed class PaymentScreeningVerdicts(
 
         if (required is not null && payment.Phase() is PaymentPhase.Inquiring)
             return payment;
-        return await AssignNonceAsync(payment, fillsGaps, terms, cancellationToken);
+        return await AdmitAndAssignNonceAsync(payment, fillsGaps, terms, cancellationToken);
     }
 
     private bool IsOutdated(Screening stored, Screening required) =>
@@ -101,7 +101,7 @@ internal sealed class PaymentScreeningVerdicts(
         || !required.Screeners.SequenceEqual(stored.Screeners)
         || !(stored.Holds() || stored.IsFresh(time.GetUtcNow()));
 
-    private async Task<Outcome<Payment>> AssignNonceAsync(
+    private async Task<Outcome<Payment>> AdmitAndAssignNonceAsync(
         Payment payment,
         bool fillsGaps,
         PaymentTerms terms,
@@ -110,6 +110,19 @@ internal sealed class PaymentScreeningVerdicts(
     {
         if (await checks.BeforeOwnCallAsync(payment, cancellationToken) is { } unsignable)
             return unsignable.Code == RefusalCode.PolicyRules ? await FreeAsync(payment, unsignable, cancellationToken) : unsignable;
+        var assigned = await AssignNonceAsync(payment, fillsGaps, terms, cancellationToken);
+        if (assigned.Refusal is not null)
+            checks.AfterAttempt(payment);
+        return assigned;
+    }
+
+    private async Task<Outcome<Payment>> AssignNonceAsync(
+        Payment payment,
+        bool fillsGaps,
+        PaymentTerms terms,
+        CancellationToken cancellationToken
+    )
+    {
         var prepared = await nonces.PrepareDeferredNonceAsync(payment, payment.Versions[0], cancellationToken);
         if (!prepared.Is(out var draftWithNonce, out var refusal))
             return refusal;

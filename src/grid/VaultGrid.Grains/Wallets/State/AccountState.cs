@@ -20,6 +20,9 @@ internal sealed partial class AccountState(IWalletStore store, WalletAccount acc
     private Task<WalletAccount?>? _committing;
     private bool _isCurrent;
 
+    // Kept until a commit has stored the alarm, since a reload forgets the replica's mark.
+    private bool _hasDatabaseGoneBack;
+
     public WalletAccount Account { get; private set; } = account;
 
     /// <summary>This activation's copy of the replicated log. Every commit stores the copy, and every reload replaces it.</summary>
@@ -320,7 +323,7 @@ internal sealed partial class AccountState(IWalletStore store, WalletAccount acc
 
         if (stored is null)
             return false;
-        Account = stored;
+        (Account, _hasDatabaseGoneBack) = (stored, false);
         Replica.MarkSaved(change.Notes.Select(entry => entry.Place));
         foreach (var payment in changed)
         {
@@ -383,7 +386,8 @@ internal sealed partial class AccountState(IWalletStore store, WalletAccount acc
         {
             RowWritten = stored.EventVersion > 0 ? DateTimeOffset.FromUnixTimeMilliseconds(stored.EventVersion) : null,
         };
-        if (stored.EventVersion < Account.EventVersion && stored.Parent is null)
+        _hasDatabaseGoneBack |= stored.EventVersion < Account.EventVersion && stored.Parent is null;
+        if (_hasDatabaseGoneBack)
             Replica.MarkDatabaseWentBack(stored.Name, time.GetUtcNow());
         Account = stored;
         UnloggedHashes.Clear();

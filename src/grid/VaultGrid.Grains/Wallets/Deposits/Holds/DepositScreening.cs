@@ -32,11 +32,8 @@ internal sealed class DepositScreening(IDepositStore store, IWalletStore account
 
         // After a restore of the database, a person's decision or its return may be known before it is.
         deposit = change.Move(deposit with { IsUncredited = true }, state);
-        if (await store.Held.FindNotedAsync([deposit.Id], cancellationToken) is [var noted])
-            deposit = change.Screen(deposit.As(noted));
-        return await IsReturnedAsync(deposit, by: null, cancellationToken)
-            ? await ReturnedAsync(change, deposit, cancellationToken)
-            : await ListAsync(change, deposit, cancellationToken);
+        var noted = await store.Held.FindNotedAsync([deposit.Id], cancellationToken);
+        return await RestoreAsync(change, deposit, noted.SingleOrDefault(), cancellationToken);
     }
 
     /// <summary>
@@ -51,7 +48,7 @@ internal sealed class DepositScreening(IDepositStore store, IWalletStore account
         foreach (var noted in await store.Held.FindNotedAsync(final.Keys, cancellationToken))
         {
             if (noted.Supersedes(final[noted.Id]) && final.Remove(noted.Id, out var behind))
-                await ListAsync(change, change.Screen(behind.As(noted)), cancellationToken);
+                await RestoreAsync(change, behind, noted, cancellationToken);
         }
 
         foreach (var ofAccount in final.Values.GroupBy(deposit => deposit.Account))
@@ -101,10 +98,6 @@ internal sealed class DepositScreening(IDepositStore store, IWalletStore account
         if (!next.Holds() && screening.State != ScreeningState.Waiting && await UnderWayAsync(deposit, cancellationToken) is { } returning)
             return new Refusal(RefusalCode.WalletConflict, $"payment {returning.Id} returns the deposit: cancel it first");
 
-        deposit = deposit with { Screening = next };
-        if (verdict.IsOfPerson() || deposit.Freeze is not null)
-            deposit = await ReviseAsync(deposit, cancellationToken);
-
         // Where its return is paid from must not change after a refusal.
         if (
             screening.IsFrozen()
@@ -113,6 +106,10 @@ internal sealed class DepositScreening(IDepositStore store, IWalletStore account
             && !sweep.HasEnded()
         )
             return new Refusal(RefusalCode.WalletConflict, "a sweep is moving the deposit: decide again once that sweep has ended");
+
+        deposit = deposit with { Screening = next };
+        if (verdict.IsOfPerson() || deposit.Freeze is not null)
+            deposit = await ReviseAsync(deposit, cancellationToken);
         deposit = next.State == screening.State ? change.Amend(deposit) : change.Screen(deposit);
         if (deposit.IsRefusedDust(key.Policy))
             deposit = change.Screen(deposit.In(ScreeningState.Blocked));
@@ -133,6 +130,18 @@ internal sealed class DepositScreening(IDepositStore store, IWalletStore account
                     await ReturnedAsync(change, deposit, cancellationToken);
             }
         }
+    }
+
+    private async Task<Movement> RestoreAsync(WatchChange change, Movement deposit, Movement? noted, CancellationToken cancellationToken)
+    {
+        // A backend locks the credit on deposit.frozen alone.
+        if (noted?.Screening is { State: not ScreeningState.Frozen } later && later.IsFrozen() && deposit.Screening?.IsFrozen() is not true)
+            change.Screen(deposit.As(noted).In(ScreeningState.Frozen));
+        if (noted is not null)
+            deposit = change.Screen(deposit.As(noted));
+        return await IsReturnedAsync(deposit, by: null, cancellationToken)
+            ? await ReturnedAsync(change, deposit, cancellationToken)
+            : await ListAsync(change, deposit, cancellationToken);
     }
 
     private async Task<Movement> HeldAsync(Movement deposit, WalletKey key, DateTimeOffset now, CancellationToken cancellationToken) =>

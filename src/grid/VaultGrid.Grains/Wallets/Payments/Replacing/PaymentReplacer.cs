@@ -43,16 +43,8 @@ internal sealed class PaymentReplacer(
     }
 
     /// <summary>Speeds a payment up within its fee ceiling. A speed-up that would need new approvals is left to people.</summary>
-    public async Task BumpFeeAsync(Payment payment, CancellationToken cancellationToken)
-    {
-        var command = new ReplacePayment(payment.Id, Cancels: false, payment.Caller, null, null, GivesUp: false, FreesId: false);
-        var written = await writer.BuildAsync(payment, command, needsNewApprovals: false, cancellationToken);
-        if (!written.Is(out var next, out _) || next is { RequestId: not null, ApprovedIn: null })
-            return;
-        var replaced = await AddReplacementAsync(payment, next);
-        if (replaced.Awaits(next))
-            await pipeline.SignAndSendAsync(replaced, skipsBackoff: true, cancellationToken);
-    }
+    public Task BumpFeeAsync(Payment payment, CancellationToken cancellationToken) =>
+        BumpFeeAsync(payment, needsNewCall: false, cancellationToken);
 
     private static bool IsRepeatedCommand(Payment payment, ReplacePayment command)
     {
@@ -72,6 +64,22 @@ internal sealed class PaymentReplacer(
 
         // A replacement that waits for its caller's signature may have been refused since. So it stands in only for the same command.
         bool AsksForOffer(PaymentVersion offer) => !command.ByQuorum && offer.Cancels == (command.Cancels || payment.LastSigned()!.Cancels);
+    }
+
+    private async Task BumpFeeAsync(Payment payment, bool needsNewCall, CancellationToken cancellationToken)
+    {
+        var command = new ReplacePayment(payment.Id, Cancels: false, payment.Caller, null, null, GivesUp: false, FreesId: false);
+        var written = await writer.BuildAsync(payment, command, needsNewCall, cancellationToken);
+        if (!written.Is(out var next, out _) || next is { RequestId: not null, ApprovedIn: null })
+            return;
+        var replaced = await AddReplacementAsync(payment, next);
+        if (!replaced.Awaits(next))
+            return;
+        replaced = await pipeline.SignAndSendAsync(replaced, skipsBackoff: true, cancellationToken);
+
+        // The payment's own call may no longer count, such as after a revocation. Its caller is then asked for another.
+        if (payment.IsUnderOwnCall(next) && replaced.Versions[^1].Hash == payment.LastSigned()!.Hash)
+            await BumpFeeAsync(replaced, needsNewCall: true, cancellationToken);
     }
 
     // A Bitcoin batch is one transaction, which can't be sped up or cancelled for a single payout.

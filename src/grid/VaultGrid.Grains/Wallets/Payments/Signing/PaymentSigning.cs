@@ -189,6 +189,7 @@ internal sealed class PaymentSigning(
 
     private async Task<Payment> PostponeWithReasonAsync(Payment payment, PaymentVersion version, Refusal why)
     {
+        checks.AfterAttempt(payment);
         var waiting = await results.RecordWaitReasonAsync(payment, version, why);
         _schedule.PostponeRequest(version.RequestId!.Value, why, time.GetUtcNow());
         return waiting;

@@ -29,6 +29,8 @@ internal sealed class AdmissionBook(TimeProvider time)
     // By total: the claims that were settled since the last reading began, which its counts may or may not have.
     private readonly Dictionary<Hash256, UInt256> _settled = [];
 
+    // The last claims that ran out, by payment. The wallet never heard whether their callers had them signed.
+    private readonly RecentlyUsed<string, TotalsClaim> _unconfirmed = new(capacity: 4096);
     private Dictionary<Hash256, Counted> _counts = [];
     private DateTimeOffset _read;
 
@@ -39,7 +41,8 @@ internal sealed class AdmissionBook(TimeProvider time)
 
     public bool IsWorthPooling =>
         _counts.Values.Any(total =>
-            total.Unpooled?.Plus(_settled.GetValueOrDefault(total.View.Name)) > total.View.Limit.Most.Divide(PoolingFraction, out _)
+            total.View.HasNewHolder
+            || total.Unpooled?.Plus(_settled.GetValueOrDefault(total.View.Name)) > total.View.Limit.Most.Divide(PoolingFraction, out _)
         );
 
     /// <summary>Takes the holders' counts. One reading runs at a time.</summary>
@@ -68,8 +71,11 @@ internal sealed class AdmissionBook(TimeProvider time)
     /// <summary>Decides by counts that were just read. A total that the holders didn't state is left to the enclaves.</summary>
     public TotalsVerdict Decide(TotalsClaim claim)
     {
+        // Holders may have counted this very payment, whose signature was then lost. They charge nothing for its repetition.
+        var isLeftToEnclaves =
+            Key?.PolicyHash != claim.Policy || _open.ContainsKey(claim.Payment) || _unconfirmed.Find(claim.Payment) is not null;
         TotalsVerdict? doubt = null;
-        foreach (var (name, amount) in Key?.PolicyHash == claim.Policy ? claim.Uses : [])
+        foreach (var (name, amount) in isLeftToEnclaves ? [] : claim.Uses)
         {
             var uncounted = Uncounted(name, claim);
             if (!_counts.TryGetValue(name, out var total) || amount.Plus(uncounted) <= total.Available)
@@ -104,7 +110,10 @@ internal sealed class AdmissionBook(TimeProvider time)
     {
         var now = time.GetUtcNow();
         foreach (var (claim, _) in _open.Values.Where(open => !now.IsWithin(ClaimLife, open.Admitted)).ToList())
+        {
             Settle(claim.Payment);
+            _unconfirmed.Set(claim.Payment, claim);
+        }
     }
 
     // What other payments may take of a total beyond its counts.

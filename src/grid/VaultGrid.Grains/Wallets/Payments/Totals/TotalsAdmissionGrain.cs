@@ -39,6 +39,8 @@ internal sealed class TotalsAdmissionGrain(WalletTotals totals, TimeProvider tim
         return Task.CompletedTask;
     }
 
+    public Task NoticeNewHoldersAsync(ClusterId cluster, KeyId name, CancellationToken cancellationToken) => ReadAsync(cluster, name);
+
     // False where the key can't be read.
     private Task<bool> ReadAsync(ClusterId cluster, KeyId name)
     {

@@ -17,8 +17,11 @@ internal sealed class WalletTotals(IGrainFactory grains, KeyTotals totals, TimeP
     }
 
     /// <inheritdoc cref="KeyTotals.PoolAsync"/>
-    public async Task PoolAsync(WalletKey key, CancellationToken cancellationToken) =>
-        await totals.PoolAsync(key.Key, key.Policy.Rules!, await NodesAsync(key, cancellationToken), cancellationToken);
+    public async Task PoolAsync(WalletKey key, CancellationToken cancellationToken)
+    {
+        if (key.Policy.Rules is { } rules)
+            await totals.PoolAsync(key.Key, rules, await NodesAsync(key, cancellationToken), cancellationToken);
+    }
 
     // A view takes its time and its number of signers from a single holder, who must not stop payments by lying about them.
     private bool IsPlausible(TotalView view, WalletKey key) =>

@@ -113,8 +113,6 @@ internal sealed class ScreeningHolds(ChainLink chain, AccountState state, IDepos
             deposit.Payer() != Account.Name ? "this account doesn't pay from its address"
             : deposit is not { State: MovementState.Final, Screening.State: ScreeningState.Refused or ScreeningState.Blocked }
                 ? "only a refused or blocked deposit is returned"
-            : FrozenFunds.IsSweptOutOfAccount(Account, deposit)
-                ? $"it was swept to {deposit.Freeze!.SweptTo}: release it, and pay from there"
             : order.CallerSigns ? "a return takes approvals"
             : transfer.Amount is not null || transfer.Asset.ContractAddress != deposit.Asset.Contract
                 ? $"a return pays 'all' of {deposit.Asset.Symbol}"
@@ -131,7 +129,9 @@ internal sealed class ScreeningHolds(ChainLink chain, AccountState state, IDepos
         if (fault is not null)
             return new Refusal(RefusalCode.WalletConflict, $"deposit {deposit.Id} can't be returned: {fault}");
 
-        // The account's other coins pay for a frozen one that is spent.
+        // The account's other funds pay for a frozen deposit that a sweep has taken elsewhere, or whose coin is spent.
+        if (FrozenFunds.IsSweptOutOfAccount(Account, deposit))
+            return transfer with { Amount = deposit.Amount };
         if (deposit is { Coin: not null, SpentIn: not null })
             return transfer with { Amount = deposit.Amount, Owed = deposit.Amount };
         if (deposit is not { Reference: not null, Output: { } output })

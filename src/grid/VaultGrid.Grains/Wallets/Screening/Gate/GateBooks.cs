@@ -44,7 +44,7 @@ internal sealed class GateBooks(IGrainFactory grains, IDepositStore deposits, IW
         return null;
     }
 
-    /// <summary>The held deposit for whose return the wallet has written just this request.</summary>
+    /// <summary>The deposit, held at the payer, for whose return the wallet has written just this request.</summary>
     public async Task<Movement?> ReturnedAsync(Spending spending, CancellationToken cancellationToken)
     {
         var report = spending.Report;
@@ -54,6 +54,8 @@ internal sealed class GateBooks(IGrainFactory grains, IDepositStore deposits, IW
             return null;
         if (!PublicBytes.Equal(pending.Request.Span, report.Request.Span))
             return null;
-        return (await deposits.FindMovementsAsync([id], cancellationToken)).FirstOrDefault(deposit => deposit.Screening?.Holds() is true);
+        var payer = (await accounts.FindAccountAsync(payment.Account, cancellationToken)).StillStored();
+        var found = await deposits.FindMovementsAsync([id], cancellationToken);
+        return found.FirstOrDefault(deposit => deposit.Screening?.Holds() is true && !FrozenFunds.IsSweptOutOfAccount(payer, deposit));
     }
 }
