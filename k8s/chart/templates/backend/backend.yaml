@@ -34,6 +34,8 @@ spec:
         - name: agent
           {{- include "vaultgrid.image" (list . "cli") | nindent 10 }}
           {{- include "vaultgrid.clientCommand" "agent" | nindent 10 }}
+            # From the Secret, since the URL may have an API key.
+            - { name: VAULTGRID_CHAIN_NODE, valueFrom: { secretKeyRef: { name: agent, key: chain-node, optional: true } } }
           args:
             - agent
             - --wallet=127.0.0.1:8560
