@@ -1,5 +1,4 @@
 using System.Globalization;
-using VaultGrid.Client;
 
 namespace VaultGrid.Exchange;
 

@@ -112,7 +112,7 @@ public sealed class SecondCallTests(AgentGrid grid) : IDisposable
         for (var hour = 0; hour < 40 * 24; hour += 6)
         {
             time.Advance(TimeSpan.FromHours(6));
-            journal.Renew(last);
+            journal.Renew(last.Order);
         }
 
         Assert.Equal(Enumerable.Repeat(last, 31), journal.Of(1));

@@ -95,6 +95,22 @@ public sealed class StuckPaymentTests : PayingDeskTests
     }
 
     [Fact]
+    public async Task Filler_with_approvals_of_its_own_is_sped_up_when_fees_rise()
+    {
+        await OpenPayingDeskAsync(FirstDay);
+        await AskAsync("cancelled", givesWay: false);
+        await ApproveAsync(await AskAsync("behind", "2", givesWay: false, fillsGaps: false));
+        await Wallet.CancelAsync(Hot, "cancelled", new(), Cancellation).OrSetback();
+        await World.SleepAsync(20);
+        var filler = (await GetAsync("behind")).BlockedBy!.Payment!;
+
+        await ChangeFeesAsync(3);
+        await ApproveAsync(await GetAsync(filler));
+
+        Assert.Equal(2, (await UntilAsync(filler, Final)).Transactions.Count);
+    }
+
+    [Fact]
     public async Task Own_call_covers_a_speed_up_and_a_cancellation_that_no_permit_allows()
     {
         await OpenPayingDeskAsync(FirstDay);

@@ -24,6 +24,18 @@ public sealed class TotalsAdmissionTests : PayingDeskTests
     }
 
     [Fact]
+    public async Task Payment_for_which_holders_must_pool_waits_for_the_one_before()
+    {
+        await OpenPayingDeskAsync("evm+total+slow-polls");
+        var first = await Wallet.SendAsync(Hot, OrderOf("first", "1.5") with { CallerSigns = true }, Cancellation).OrSetback();
+
+        Assert.StartsWith("grid.unavailable", await PayByOwnCallAsync("second", "1.5").WhyNot(), StringComparison.Ordinal);
+
+        await (await PayerAsync()).SignAsync(first, Cancellation).OrSetback();
+        Assert.NotNull((await PayByOwnCallAsync("second", "1.5")).Hash);
+    }
+
+    [Fact]
     public async Task Holders_pool_in_the_background_so_that_the_loss_of_one_costs_little()
     {
         await OpenPayingDeskAsync("evm+total+slow-polls");

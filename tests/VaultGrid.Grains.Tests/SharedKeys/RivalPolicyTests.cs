@@ -45,8 +45,10 @@ public sealed class RivalPolicyTests
         Assert.Null(await executeRival());
     }
 
-    [Fact]
-    public async Task Rival_of_a_change_that_one_holder_has_stored_without_witnesses_reaches_nobody()
+    [Theory]
+    [InlineData(RefusalCode.WitnessPending, RefusalCode.StateStale)]
+    [InlineData(RefusalCode.EnclaveDetached, RefusalCode.EnclaveDetached)]
+    public async Task Rival_of_a_change_that_one_holder_may_have_stored_reaches_nobody(RefusalCode one, RefusalCode others)
     {
         await using var site = await VaultSite.StartClustersAsync(1, 3, _calls.Attach);
         var (key, first) = await site.MakeSharedAsync("vault");
@@ -54,8 +56,8 @@ public sealed class RivalPolicyTests
 
         _calls.Refuses = (node, kind) =>
             kind != EnclaveCallKind.Perform ? null
-            : node.Index == 1 ? RefusalCode.WitnessPending
-            : RefusalCode.EnclaveDetached;
+            : node.Index == 1 ? one
+            : others;
         Assert.NotNull((await site.ExecuteAsync(site.Admins.ChangePolicy(key, first, stored), stored.ToUtf8())).Refusal);
 
         _calls.Refuses = null;

@@ -20,6 +20,11 @@ internal sealed partial class SharedKeyGrain
             && rival.NextPolicy != change.NextPolicy
         );
 
+    // Where a holder has refused a change for good, one that was merely silent would have refused it too.
+    private static bool MayBeStoredUnseen(IEnumerable<Refusal?> answers) =>
+        answers.OfType<Refusal>().Select(refusal => refusal.Code).ToList() is [_, ..] codes
+        && (codes.Contains(RefusalCode.WitnessPending) || codes.TrueForAll(code => code.IsRetriable()));
+
     private async Task<Answer<SharesPerformed>> ChangePolicyAsync(
         PerformOnShares command,
         RequestDocument document,

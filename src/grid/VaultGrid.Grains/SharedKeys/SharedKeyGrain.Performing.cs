@@ -45,8 +45,11 @@ internal sealed partial class SharedKeyGrain
                 blames.Add(node, why.Code.Name());
         }
 
-        var refusals = asked.Select(pair => pair.Outcome.Refusal).OfType<Refusal>().ToList();
-        if (document.Request is ChangePolicyRequest change && refusals is [_, ..] && refusals.TrueForAll(why => why.Code.IsRetriable()))
+        if (
+            document.Request is ChangePolicyRequest change
+            && change.Replaces == key.PolicyHash
+            && MayBeStoredUnseen(asked.Select(pair => pair.Outcome.Refusal))
+        )
             _policyClaims.RecordUnanswered(change, desk.Time.GetUtcNow());
 
         ImmutableArray<HolderRecord> records = [.. asked.Where(pair => pair.Outcome.Refusal is null).Select(pair => pair.Outcome.Value)];

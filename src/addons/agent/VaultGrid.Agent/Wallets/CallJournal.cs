@@ -50,11 +50,14 @@ internal sealed class CallJournal
         return calls[(calls.FindLastIndex(call => call.Nonce != calls[^1].Nonce) + 1)..];
     }
 
-    /// <summary>Stores a call again, at most daily, so that an order isn't forgotten while a backend repeats it.</summary>
-    public void Renew(MadeCall call)
+    /// <summary>Stores an order's calls again, at most daily, so that the order isn't forgotten while a backend repeats it.</summary>
+    public void Renew(UInt128 order)
     {
-        if (LastOrderOf(call) == call.Order && _days.GetValueOrDefault(Today)?.Orders.Contains(call.Order) is not true)
-            Add(call);
+        foreach (var call in Of(order).Distinct().Where(call => LastOrderOf(call) == order))
+        {
+            if (_days.GetValueOrDefault(Today)?.Calls.Contains(call) is not true)
+                Add(call);
+        }
     }
 
     /// <summary>The order of the last call for this very transaction. A nonce that was given back may go to an equal order.</summary>

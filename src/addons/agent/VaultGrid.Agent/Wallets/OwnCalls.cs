@@ -67,7 +67,7 @@ internal sealed class OwnCalls(IVaultGrid grid, TlsIdentity identity, GridVerifi
     // While the wallet has a payment under the id, a repetition takes no further nonce.
     private async Task<Refusal?> CheckRepetitionAsync(WalletAccountStatus account, string id, CancellationToken cancellationToken)
     {
-        if (guard?.Knows(account, id) is not true)
+        if (guard?.Recall(account, id) is not true)
             return null;
         var found = await grid.Wallet.GetPaymentAsync(account.Name, id, cancellationToken);
         var isFree = found.Is(out var payment, out var refusal) ? payment.IdIsFree is true : refusal.Code == RefusalCode.ResourceUnknown;

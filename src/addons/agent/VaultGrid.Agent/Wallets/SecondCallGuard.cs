@@ -22,8 +22,14 @@ internal sealed class SecondCallGuard(Ethereum.ChainPin pin, string directory, T
     private readonly HashSet<string> _unguarded = [];
     private readonly RecentlyUsed<UInt128, string> _warned = new(capacity: 10_000);
 
-    /// <summary>True if a call was made for this order.</summary>
-    public bool Knows(WalletAccountStatus account, string id) => CallsOf(OrderOf(account, id)).Count > 0;
+    /// <summary>True if a call was made for this order, which is then remembered for another month.</summary>
+    public bool Recall(WalletAccountStatus account, string id)
+    {
+        var order = OrderOf(account, id);
+        lock (_lock)
+            _journal.Renew(order);
+        return CallsOf(order).Count > 0;
+    }
 
     /// <summary>Refuses an order that would take a nonce in vain, since an earlier call's nonce is used and may have paid it.</summary>
     public async Task<Refusal?> CheckOrderAsync(WalletAccountStatus account, string id, CancellationToken cancellationToken)
@@ -89,8 +95,6 @@ internal sealed class SecondCallGuard(Ethereum.ChainPin pin, string directory, T
         var detail = $"'{id}' may be paid already, by an earlier call for nonce {call.Nonce}: {why}";
         lock (_lock)
         {
-            if (_journal.Of(call.Order).Contains(call))
-                _journal.Renew(call);
             if (_warned.Find(call.Order) != detail)
                 log($"warning: wallet: {detail}");
             _warned.Set(call.Order, detail);

@@ -27,7 +27,7 @@ public enum ReasonKind
     /// <summary>The wallet is still reading the transactions that the address sent without the wallet.</summary>
     HistoryUnread,
 
-    /// <summary>A transaction unknown to the wallet may have paid this order, so don't refund. Fact: <c>transaction</c> or <c>nonce</c>.</summary>
+    /// <summary>An outside transaction may have paid the order, so don't refund. Fact: <c>transaction</c> or <c>nonce</c>.</summary>
     PossiblyPaid,
 
     /// <summary>The request needs more approvals.</summary>

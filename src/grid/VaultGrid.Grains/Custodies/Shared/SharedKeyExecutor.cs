@@ -14,7 +14,8 @@ internal sealed class SharedKeyExecutor(
     SharedKeyDesk desk,
     DocumentSigning documents,
     UnsharedKeys unshared,
-    KeyTotals totals
+    KeyTotals totals,
+    IRequestPayments wallet
 ) : IRequestExecutor
 {
     public bool NeedsSiteQuorums => true;
@@ -68,8 +69,7 @@ internal sealed class SharedKeyExecutor(
             await totals.PoolAsync(key, rules, [.. holders.Select(holder => holder.Node)], cancellationToken);
 
             // That goes on in the background, if a holder was away.
-            var admission = grains.GetGrain<ITotalsAdmissionGrain>(key.ToString());
-            admission.NoticeNewHoldersAsync(holders[0].Node.Cluster, policy.KeyId, CancellationToken.None).Ignore();
+            wallet.NoticeNewHolders(key, holders[0].Node.Cluster, policy.KeyId);
         }
     }
 

@@ -51,7 +51,9 @@ internal sealed class OrderIntake(
         if (await checks.BeforeOwnCallAsync(trial, cancellationToken) is { } unsignable)
             prepared = unsignable;
         var stored = await StoreAsync();
-        if (stored.Refusal is not null)
+
+        // The room may be that of a copy of this order, which was stored meanwhile.
+        if (stored.Refusal is not null && state.FindInFlightPayment(order.Id) is null)
             checks.AfterAttempt(trial);
         return stored;
 

@@ -34,7 +34,7 @@ internal sealed class NonceGapFillerBuilder(
                         ? writer.Build(order, terms, zeroTransfer, null, draft)
                         : BuildPreapproved(permit, order, terms, zeroTransfer, draft)
                 )
-                .Then<Payment>(filler => filler with { Order = null })
+                .Then<Payment>(filler => filler with { Order = null, RaisesFees = true })
         );
     }
 
@@ -49,7 +49,6 @@ internal sealed class NonceGapFillerBuilder(
                 Versions = [covered],
                 Detail = "waits for its signature under a later payment's approvals",
                 Reason = ReasonKind.InProgress,
-                RaisesFees = true,
             }
             : new Refusal(RefusalCode.ChainFee, $"the approved {chain.Coin.Words(permit.Gaps.Fee)} don't cover it now");
     }

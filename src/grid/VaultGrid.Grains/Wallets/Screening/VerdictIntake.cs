@@ -36,12 +36,9 @@ internal sealed class VerdictIntake(
         if (!found.Screening.Awaits(verdict))
             return found;
 
-        // A database that went back may lack a person's decision, which no clearance may pass. A freeze must not wait for the ledger.
-        if (
-            found.Deposit is not null
-            && await grains.CatchUpAsync(found.Deposit.Account, cancellationToken) is { } behind
-            && verdict.Clears
-        )
+        // A database that went back may lack a person's decision, which no later verdict may pass. Only a freeze is too urgent for that.
+        var behind = found.Deposit is null ? null : await grains.CatchUpAsync(found.Deposit.Account, cancellationToken);
+        if (behind is not null && verdict.Measure != DepositMeasure.Freeze)
             return behind;
 
         // Noted first: no verdict has an effect that the audit log lacks.

@@ -105,7 +105,10 @@ internal sealed class DepositScreening(IDepositStore store, IWalletStore account
             && await store.Held.FindSweepAsync(deposit, cancellationToken) is { } sweep
             && !sweep.HasEnded()
         )
-            return new Refusal(RefusalCode.WalletConflict, "a sweep is moving the deposit: decide again once that sweep has ended");
+            return new Refusal(
+                RefusalCode.WalletConflict,
+                $"a sweep is moving the deposit: let a sweeper end it, as with 'vaultgrid wallet collect {deposit.Account}', and decide again"
+            );
 
         deposit = deposit with { Screening = next };
         if (verdict.IsOfPerson() || deposit.Freeze is not null)

@@ -22,7 +22,8 @@ internal sealed class SigningResults(WalletSigningRequests requests, IChainAccou
 
         // No other node can sign in a keeper's place, so a retry doesn't help.
         var refusal = refused.ToRefusal();
-        if (refusal.WaitReason().Kind == ReasonKind.Outage && await requests.IsRequiredSignerDownAsync(version))
+        var isKeeperDown = refusal.WaitReason().Kind == ReasonKind.Outage && await requests.IsRequiredSignerDownAsync(version);
+        if (isKeeperDown || MayBeSignedWithOtherNonce(refused, version))
             refusal = refusal with { Reason = ReasonKind.KeeperUnavailable };
         return await RecordWaitReasonAsync(payment, version, refusal);
     }

@@ -33,11 +33,25 @@ internal sealed class AdmissionBook(TimeProvider time)
     private readonly RecentlyUsed<string, TotalsClaim> _unconfirmed = new(capacity: 4096);
     private Dictionary<Hash256, Counted> _counts = [];
     private DateTimeOffset _read;
+    private string? _poolsForItself;
 
     public static TotalsVerdict Admitted { get; } = new(Total: null, Refusal: null);
 
     /// <summary>The key as of the last reading.</summary>
     public WalletKey? Key { get; private set; }
+
+    /// <summary>True while holders pool in the background.</summary>
+    public bool IsPooling { get; set; }
+
+    /// <summary>True while a payment is being signed for which holders pool anyway.</summary>
+    public bool HasTightPayment
+    {
+        get
+        {
+            SettleExpired();
+            return _poolsForItself is not null && _open.ContainsKey(_poolsForItself);
+        }
+    }
 
     public bool IsWorthPooling =>
         _counts.Values.Any(total =>
@@ -62,7 +76,7 @@ internal sealed class AdmissionBook(TimeProvider time)
         SettleExpired();
         if (claim.NeedsFreshCounts || Key?.PolicyHash != claim.Policy || !time.GetUtcNow().IsWithin(CountsLife, _read))
             return false;
-        if (!claim.Uses.All(use => use.Amount.Plus(Uncounted(use.Total, claim)) <= _counts.GetValueOrDefault(use.Total)?.LeastRoomAlone))
+        if (!claim.Uses.All(use => FitsAlone(use, claim) is true))
             return false;
         Reserve(claim);
         return true;
@@ -71,33 +85,49 @@ internal sealed class AdmissionBook(TimeProvider time)
     /// <summary>Decides by counts that were just read. A total that the holders didn't state is left to the enclaves.</summary>
     public TotalsVerdict Decide(TotalsClaim claim)
     {
-        // Holders may have counted this very payment, whose signature was then lost. They charge nothing for its repetition.
-        var isLeftToEnclaves =
-            Key?.PolicyHash != claim.Policy || _open.ContainsKey(claim.Payment) || _unconfirmed.Find(claim.Payment) is not null;
         TotalsVerdict? doubt = null;
-        foreach (var (name, amount) in isLeftToEnclaves ? [] : claim.Uses)
+        foreach (var (name, whole) in Key?.PolicyHash == claim.Policy ? claim.Uses : [])
         {
+            var amount = whole.Minus(MayBeCounted(name, claim));
             var uncounted = Uncounted(name, claim);
             if (!_counts.TryGetValue(name, out var total) || amount.Plus(uncounted) <= total.Available)
                 continue;
 
             // The counts may have caught a payment that only some of its signers had admitted, which then weighs several times.
             if (amount > total.Available.Plus(uncounted.Times(total.View.Parts)))
-                return new(name, Refused.Of(TotalText.Explain(WalletRefusals.NotPermitted(claim.KeyId), [(total.View, amount)])));
+                return new(name, Refused.Of(TotalText.Explain(WalletRefusals.NotPermitted(claim.KeyId), [(total.View, whole)])));
             doubt ??= new(name, Refused.Of(InDoubt));
         }
 
-        if (doubt is null)
-            Reserve(claim);
-        return doubt ?? Admitted;
+        if (doubt is not null)
+            return doubt;
+
+        // Holders must pool for this payment. They fail to beside another payment that some of them have counted and others not.
+        if (claim.Reserves && claim.Uses.FirstOrDefault(use => FitsAlone(use, claim) is false) is { } tight)
+        {
+            if (IsPooling || OpenUses(tight.Total, claim).Any())
+                return new(tight.Total, Refused.Of(InDoubt));
+            _poolsForItself = claim.Payment;
+        }
+
+        Reserve(claim);
+        return Admitted;
     }
 
     public void Settle(string payment)
     {
+        _unconfirmed.TryRemove(payment, out _);
         if (!_open.Remove(payment, out var open))
             return;
         foreach (var (total, amount) in open.Claim.Uses)
             _settled[total] = _settled.GetValueOrDefault(total).Plus(amount);
+    }
+
+    // Holders may have counted this very own call, whose signature was then lost with its order. They charge a repetition only the rest.
+    private UInt256 MayBeCounted(Hash256 total, TotalsClaim claim)
+    {
+        var earlier = _open.TryGetValue(claim.Payment, out var open) ? open.Claim : _unconfirmed.Find(claim.Payment);
+        return claim.NeedsFreshCounts ? 0 : earlier?.Uses.FirstOrDefault(use => use.Total == total)?.Amount ?? 0;
     }
 
     private void Reserve(TotalsClaim claim)
@@ -116,17 +146,19 @@ internal sealed class AdmissionBook(TimeProvider time)
         }
     }
 
+    // Null for a total that the holders didn't state.
+    private bool? FitsAlone(TotalUse use, TotalsClaim claim) =>
+        _counts.TryGetValue(use.Total, out var total) ? use.Amount.Plus(Uncounted(use.Total, claim)) <= total.LeastRoomAlone : null;
+
     // What other payments may take of a total beyond its counts.
-    private UInt256 Uncounted(Hash256 total, TotalsClaim beside)
-    {
-        var open =
-            from other in _open.Values
-            where other.Claim.Payment != beside.Payment
-            from use in other.Claim.Uses
-            where use.Total == total
-            select use.Amount;
-        return open.Total().Plus(_settled.GetValueOrDefault(total));
-    }
+    private UInt256 Uncounted(Hash256 total, TotalsClaim beside) => OpenUses(total, beside).Total().Plus(_settled.GetValueOrDefault(total));
+
+    private IEnumerable<UInt256> OpenUses(Hash256 total, TotalsClaim beside) =>
+        from other in _open.Values
+        where other.Claim.Payment != beside.Payment
+        from use in other.Claim.Uses
+        where use.Total == total
+        select use.Amount;
 
     // A view computes each figure anew.
     private sealed record Counted(TotalView View)

@@ -65,6 +65,9 @@ internal sealed class TotalsAdmissionGrain(WalletTotals totals, TimeProvider tim
 
     private async Task PoolAsync(CancellationToken cancellationToken)
     {
+        if (_book.HasTightPayment)
+            return;
+        _book.IsPooling = true;
         try
         {
             var key = _book.Key!;
@@ -78,6 +81,10 @@ internal sealed class TotalsAdmissionGrain(WalletTotals totals, TimeProvider tim
         catch (Exception exception) when (exception.MayPass())
         {
             // The timer tries again.
+        }
+        finally
+        {
+            _book.IsPooling = false;
         }
     }
 }
