@@ -45,6 +45,15 @@ public sealed class RuleTests
     }
 
     [Fact]
+    public void Rival_changes_of_a_policy_meet_at_one_node()
+    {
+        ImmutableArray<NodeReport> nodes = [Report(1, NodeReport.Member, true), Report(2, NodeReport.Member, true)];
+        var change = _grid.ChangePolicy(Key, _grid.AdminPolicy, _grid.AdminPolicy);
+
+        Assert.Single(Enumerable.Range(0, 1000).Select(_ => _routing.For(change, nodes)[0]).Distinct());
+    }
+
+    [Fact]
     public void Only_members_are_given_keys_and_only_those_they_lack()
     {
         var missing = SyncPlan.KeysLacking([

@@ -18,7 +18,9 @@ internal sealed class NodeRoute
         {
             SignRequest sign => Holding(UpToDate(sign.Key, reports), key => key.Key == sign.Key),
             // A node that missed a change would carry out a competing one, and never agree with the others again.
-            ChangePolicyRequest change => Holding(UpToDate(change.Key, reports), key => key.Key == change.Key),
+            ChangePolicyRequest change => Order(UpToDate(change.Key, reports), report =>
+                Rank(report, report.Keys.Any(key => key.Key == change.Key), isAttached: true)
+            ),
             DeleteKeyRequest delete => Holding(reports, key => key.Key == delete.Key),
             // Whom the dealer wrapped for is asked first, by whoever knows it; a member that got the key since answers a repetition.
             DealKeyRequest deal => Holding(reports, key => key.KeyId == deal.KeyId),
@@ -54,7 +56,7 @@ internal sealed class NodeRoute
         ImmutableArray<NodeReport> reports,
         Func<NodeReport, bool> holds,
         Func<NodeId, bool> isAttached
-    ) => Order(reports, report => Rank(report, holds(report), isAttached(report.Node)));
+    ) => Order(reports, report => Rank(report, holds(report), isAttached(report.Node)), turn: Interlocked.Increment(ref _turn) / Together);
 
     /// <summary>
     /// The nodes for a key whose rules count what it signs: in one order for every call and every silo, so that a repetition or a
@@ -109,11 +111,8 @@ internal sealed class NodeRoute
     private static ulong PlaceFor(Hash256 key, NodeId node) =>
         BinaryPrimitives.ReadUInt64BigEndian(Hash256.Of("route", new WireWriter().Hash(key).U32(node.Index).Written).AsSpan());
 
-    private ImmutableArray<NodeId> Order(ImmutableArray<NodeReport> reports, Func<NodeReport, int?> rank)
-    {
-        // The next calls start at the next node, so that equals share the work.
-        var turn = Interlocked.Increment(ref _turn) / Together;
-        return
+    // Equals share the work by turns. Changes take no turns: two that reached two nodes at once would divide them.
+    private static ImmutableArray<NodeId> Order(ImmutableArray<NodeReport> reports, Func<NodeReport, int?> rank, uint turn = 0) =>
         [
             .. reports
                 .Select((report, place) => (report.Node, Rank: rank(report), Place: (place + turn) % reports.Length))
@@ -122,5 +121,4 @@ internal sealed class NodeRoute
                 .ThenBy(candidate => candidate.Place)
                 .Select(candidate => candidate.Node),
         ];
-    }
 }

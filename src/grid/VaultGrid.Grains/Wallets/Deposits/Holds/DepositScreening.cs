@@ -107,7 +107,7 @@ internal sealed class DepositScreening(IDepositStore store, IWalletStore account
         )
             return new Refusal(
                 RefusalCode.WalletConflict,
-                $"a sweep is moving the deposit: let a sweeper end it, as with 'vaultgrid wallet collect {deposit.Account}', and decide again"
+                $"a sweep is moving the deposit: have 'vaultgrid wallet collect {deposit.Account}' end it, and decide again"
             );
 
         deposit = deposit with { Screening = next };
