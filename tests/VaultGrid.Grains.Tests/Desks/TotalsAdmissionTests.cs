@@ -24,15 +24,19 @@ public sealed class TotalsAdmissionTests : PayingDeskTests
     }
 
     [Fact]
-    public async Task Payment_for_which_holders_must_pool_waits_for_the_one_before()
+    public async Task Payment_for_which_holders_must_pool_is_signed_alone_and_is_not_overtaken()
     {
         await OpenPayingDeskAsync("evm+total+slow-polls");
-        var first = await Wallet.SendAsync(Hot, OrderOf("first", "1.5") with { CallerSigns = true }, Cancellation).OrSetback();
+        var first = await Wallet.SendAsync(Hot, OrderOf("first", "1") with { CallerSigns = true }, Cancellation).OrSetback();
 
-        Assert.StartsWith("grid.unavailable", await PayByOwnCallAsync("second", "1.5").WhyNot(), StringComparison.Ordinal);
+        var large = PayByOwnCallAsync("large", "2");
+        await World.SleepAsync(1);
+        var small = PayByOwnCallAsync("small");
+        await World.SleepAsync(1);
+        Assert.False(large.IsCompleted || small.IsCompleted);
 
         await (await PayerAsync()).SignAsync(first, Cancellation).OrSetback();
-        Assert.NotNull((await PayByOwnCallAsync("second", "1.5")).Hash);
+        Assert.True((await large).Nonce < (await small).Nonce);
     }
 
     [Fact]

@@ -49,6 +49,10 @@ internal sealed class TotalView
     /// <summary>The most that every holder that answered would admit without the others.</summary>
     public UInt256 LeastRoomAlone => _counts.Min(one => one.Count.RoomAlone(Now));
 
+    /// <summary>The most that can be signed before holders have to pool; null where they can't pool.</summary>
+    public UInt256? RoomBeforePooling =>
+        IsDealt || !CanPool ? null : _counts.Where(one => one.Count.Admits(Now)).Min(one => (UInt256?)one.Count.RoomAlone(Now));
+
     /// <summary>How often an amount weighs that not all holders count.</summary>
     public uint Parts => _counts.Max(one => one.Count.Parts);
 
@@ -80,6 +84,8 @@ internal sealed class TotalView
     /// <summary>How many holders sign together.</summary>
     public int Signers => _stated.All[0].Said.Signers;
 
+    private bool CanPool => _stated.CanPool && Silent.Count == 0;
+
     /// <summary>The totals of these rules that any holder has stated.</summary>
     public static IEnumerable<TotalView> Of(Hash256 key, PolicyRules rules, StatedCounts stated) =>
         from limit in RuleLimits.Of(rules)
@@ -99,7 +105,7 @@ internal sealed class TotalView
             ? _counts.GroupBy(one => one.Node.Cluster, (_, nodes) => nodes.Max(one => one.Count.RoomAlone(time)))
             : _counts.Select(one => one.Count.RoomAlone(time));
         var alone = rooms.OrderDescending().ElementAtOrDefault(Signers - 1);
-        var canPool = _stated.CanPool && Silent.Count == 0 && _settled.Counts.Count(count => count.Admits(time)) >= Signers;
+        var canPool = CanPool && _settled.Counts.Count(count => count.Admits(time)) >= Signers;
         return canPool && _settled.Room(time) is { } pooled && pooled > alone ? pooled : alone;
     }
 

@@ -49,7 +49,11 @@ internal sealed class OrderIntake(
             return await StoreAsync();
 
         if (await checks.BeforeOwnCallAsync(trial, cancellationToken) is { } unsignable)
+        {
             prepared = unsignable;
+            return await StoreAsync();
+        }
+
         var stored = await StoreAsync();
 
         // The room may be that of a copy of this order, which was stored meanwhile.

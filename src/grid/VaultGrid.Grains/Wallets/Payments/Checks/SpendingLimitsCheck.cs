@@ -110,8 +110,12 @@ internal sealed class SpendingLimitsCheck(
             };
             if (await AdmissionOf(terms).AdmitAsync(asked, cancellationToken) is not { Total: { } total, Refusal: { } refused })
                 return null;
+
+            // Enclaves would take this permit if it turns out to have room, so the next one is no way round the wait.
+            if (OnlyIfPassing(refused.ToRefusal()) is { } notYet)
+                return notYet;
             lacking.Add(total);
-            refusal = OnlyIfPassing(refusal) ?? refused.ToRefusal();
+            refusal = refused.ToRefusal();
         }
 
         return refusal;

@@ -13,6 +13,9 @@ internal sealed class AdmissionBook(TimeProvider time)
     // A caller normally signs within milliseconds, and within seconds under overload or while a signing node is down.
     private static readonly TimeSpan ClaimLife = TimeSpan.FromSeconds(20);
 
+    // So long at most does a payment that is being signed keep another from its turn.
+    private static readonly TimeSpan TurnLife = TimeSpan.FromSeconds(4);
+
     // Signatures outside the wallet use room up unseen.
     private static readonly TimeSpan CountsLife = TimeSpan.FromMinutes(1);
 
@@ -31,9 +34,12 @@ internal sealed class AdmissionBook(TimeProvider time)
 
     // The last claims that ran out, by payment. The wallet never heard whether their callers had them signed.
     private readonly RecentlyUsed<string, TotalsClaim> _unconfirmed = new(capacity: 4096);
+
+    // The payments that wait for their turn, in order.
+    private readonly List<string> _queue = [];
     private Dictionary<Hash256, Counted> _counts = [];
     private DateTimeOffset _read;
-    private string? _poolsForItself;
+    private string? _hasTurn;
 
     public static TotalsVerdict Admitted { get; } = new(Total: null, Refusal: null);
 
@@ -44,14 +50,7 @@ internal sealed class AdmissionBook(TimeProvider time)
     public bool IsPooling { get; set; }
 
     /// <summary>True while a payment is being signed for which holders pool anyway.</summary>
-    public bool HasTightPayment
-    {
-        get
-        {
-            SettleExpired();
-            return _poolsForItself is not null && _open.ContainsKey(_poolsForItself);
-        }
-    }
+    public bool IsTurnTaken => _hasTurn is not null && IsBeingSigned(_hasTurn);
 
     public bool IsWorthPooling =>
         _counts.Values.Any(total =>
@@ -74,9 +73,9 @@ internal sealed class AdmissionBook(TimeProvider time)
     public bool TryAdmitWithoutReading(TotalsClaim claim)
     {
         SettleExpired();
-        if (claim.NeedsFreshCounts || Key?.PolicyHash != claim.Policy || !time.GetUtcNow().IsWithin(CountsLife, _read))
+        if (_queue.Count > 0 || claim.NeedsFreshCounts || Key?.PolicyHash != claim.Policy || !time.GetUtcNow().IsWithin(CountsLife, _read))
             return false;
-        if (!claim.Uses.All(use => FitsAlone(use, claim) is true))
+        if (!claim.Uses.All(use => WithUncounted(use, claim) <= _counts.GetValueOrDefault(use.Total)?.LeastRoomAlone))
             return false;
         Reserve(claim);
         return true;
@@ -102,17 +101,14 @@ internal sealed class AdmissionBook(TimeProvider time)
         if (doubt is not null)
             return doubt;
 
-        // Holders must pool for this payment. They fail to beside another payment that some of them have counted and others not.
-        if (claim.Reserves && claim.Uses.FirstOrDefault(use => FitsAlone(use, claim) is false) is { } tight)
-        {
-            if (IsPooling || OpenUses(tight.Total, claim).Any())
-                return new(tight.Total, Refused.Of(InDoubt));
-            _poolsForItself = claim.Payment;
-        }
-
+        if (claim is { Reserves: true, Uses: [var first, ..] } && !TryTakeTurn(claim))
+            return new(first.Total, Refused.Of(InDoubt));
         Reserve(claim);
         return Admitted;
     }
+
+    /// <summary>The payment no longer waits for its turn.</summary>
+    public void LeaveQueue(string payment) => _queue.Remove(payment);
 
     public void Settle(string payment)
     {
@@ -146,19 +142,36 @@ internal sealed class AdmissionBook(TimeProvider time)
         }
     }
 
-    // Null for a total that the holders didn't state.
-    private bool? FitsAlone(TotalUse use, TotalsClaim claim) =>
-        _counts.TryGetValue(use.Total, out var total) ? use.Amount.Plus(Uncounted(use.Total, claim)) <= total.LeastRoomAlone : null;
+    // Pooling for a payment fails beside another that only some of its signers have counted. So such a payment is signed alone, and
+    // later ones queue behind it.
+    private bool TryTakeTurn(TotalsClaim claim)
+    {
+        var needsPooling = claim.Uses.Any(use => WithUncounted(use, claim) > _counts.GetValueOrDefault(use.Total)?.RoomBeforePooling);
+        var isAlone = !IsPooling && !_open.Keys.Any(other => other != claim.Payment && IsBeingSigned(other));
+        if (needsPooling && !_queue.Contains(claim.Payment))
+            _queue.Add(claim.Payment);
+        if ((_queue is [var next, ..] && next != claim.Payment) || (needsPooling && !isAlone))
+            return false;
+        _hasTurn = needsPooling ? claim.Payment : _hasTurn;
+        return true;
+    }
+
+    private bool IsBeingSigned(string payment) =>
+        _open.TryGetValue(payment, out var open) && time.GetUtcNow().IsWithin(TurnLife, open.Admitted);
+
+    private UInt256 WithUncounted(TotalUse use, TotalsClaim claim) => use.Amount.Plus(Uncounted(use.Total, claim));
 
     // What other payments may take of a total beyond its counts.
-    private UInt256 Uncounted(Hash256 total, TotalsClaim beside) => OpenUses(total, beside).Total().Plus(_settled.GetValueOrDefault(total));
-
-    private IEnumerable<UInt256> OpenUses(Hash256 total, TotalsClaim beside) =>
-        from other in _open.Values
-        where other.Claim.Payment != beside.Payment
-        from use in other.Claim.Uses
-        where use.Total == total
-        select use.Amount;
+    private UInt256 Uncounted(Hash256 total, TotalsClaim beside)
+    {
+        var open =
+            from other in _open.Values
+            where other.Claim.Payment != beside.Payment
+            from use in other.Claim.Uses
+            where use.Total == total
+            select use.Amount;
+        return open.Total().Plus(_settled.GetValueOrDefault(total));
+    }
 
     // A view computes each figure anew.
     private sealed record Counted(TotalView View)
@@ -166,6 +179,8 @@ internal sealed class AdmissionBook(TimeProvider time)
         public UInt256 Available { get; } = View.AvailableAt(View.Now);
 
         public UInt256 LeastRoomAlone { get; } = View.LeastRoomAlone;
+
+        public UInt256? RoomBeforePooling { get; } = View.RoomBeforePooling;
 
         public UInt256? Unpooled { get; } = View.Unpooled;
     }

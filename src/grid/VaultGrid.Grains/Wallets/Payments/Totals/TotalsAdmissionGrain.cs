@@ -22,13 +22,20 @@ internal sealed class TotalsAdmissionGrain(WalletTotals totals, TimeProvider tim
     {
         if (_book.TryAdmitWithoutReading(claim))
             return AdmissionBook.Admitted;
-        for (var began = time.GetTimestamp(); ; await Task.Delay(DoubtPause, time, cancellationToken))
+        try
         {
-            if (!await ReadAsync(claim.Cluster, claim.KeyId))
-                return AdmissionBook.Admitted;
-            var verdict = _book.Decide(claim);
-            if (verdict.Refusal?.ToRefusal().Code != RefusalCode.GridUnavailable || time.GetElapsedTime(began) > DoubtPatience)
-                return verdict;
+            for (var began = time.GetTimestamp(); ; await Task.Delay(DoubtPause, time, cancellationToken))
+            {
+                if (!await ReadAsync(claim.Cluster, claim.KeyId))
+                    return AdmissionBook.Admitted;
+                var verdict = _book.Decide(claim);
+                if (verdict.Refusal?.ToRefusal().Code != RefusalCode.GridUnavailable || time.GetElapsedTime(began) > DoubtPatience)
+                    return verdict;
+            }
+        }
+        finally
+        {
+            _book.LeaveQueue(claim.Payment);
         }
     }
 
@@ -65,7 +72,7 @@ internal sealed class TotalsAdmissionGrain(WalletTotals totals, TimeProvider tim
 
     private async Task PoolAsync(CancellationToken cancellationToken)
     {
-        if (_book.HasTightPayment)
+        if (_book.IsTurnTaken)
             return;
         _book.IsPooling = true;
         try
