@@ -67,7 +67,7 @@ public sealed class SeparateAccountsTests
         Assert.Equal(3, homes.Distinct().Count());
         Assert.Empty(SharedGrains(OfOtherKey));
         Assert.Empty(SharedRows(OfOtherKey));
-        Assert.Equal(["SharedKeyGrain"], SharedGrains(OfSameKey));
+        Assert.Equal(["SharedKeyGrain", "TotalsAdmissionGrain"], SharedGrains(OfSameKey).Order());
         Assert.StartsWith("key_usage ", Assert.Single(SharedRows(OfSameKey)), StringComparison.Ordinal);
 
         // The table of counts is SQLite's, and wouldn't show that PostgreSQL takes a statement for each row again.

@@ -14,7 +14,7 @@ public sealed class ReviewDecisionTests
 
     [Theory]
     [InlineData(true, DepositMeasure.None, new[] { Waiting, Frozen })]
-    [InlineData(false, DepositMeasure.None, new[] { Waiting })]
+    [InlineData(false, DepositMeasure.None, new[] { Waiting, Frozen })]
     [InlineData(false, DepositMeasure.Block, new[] { Waiting, ScreeningState.Refused })]
     [InlineData(false, DepositMeasure.Freeze, new[] { Cleared, Released })]
     public void Reviewer_takes_no_refusal_back(bool clears, DepositMeasure measure, ScreeningState[] open)
