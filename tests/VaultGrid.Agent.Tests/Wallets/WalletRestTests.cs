@@ -156,14 +156,14 @@ public sealed class WalletRestTests(AgentGrid grid, WalletKey key) : IClassFixtu
     }
 
     [Fact]
-    public async Task Speed_up_is_signed_only_with_its_order_and_a_cancellation_at_once()
+    public async Task Speed_up_beyond_the_ceiling_is_signed_only_with_its_order_and_a_cancellation_at_once()
     {
         await using var desk = await WalletDesk.StartAsync(grid, key);
         await Chain.AutomineAsync(false, Cancel);
         try
         {
             var first = await desk.BackendAsync("pay", "slow", "acme", "1");
-            var waiting = await desk.CallAsync("payments/slow/speed-up", $$"""{"replaces":"{{first}}"}""");
+            var waiting = await desk.CallAsync("payments/slow/speed-up", $$"""{"replaces":"{{first}}","feeCeiling":"0.005"}""");
             Assert.Equal(first, (string?)waiting["hash"]);
 
             var second = await desk.BackendAsync("pay", "slow", "acme", "1");
