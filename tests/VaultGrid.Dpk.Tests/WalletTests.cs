@@ -91,7 +91,9 @@ public sealed class WalletTests(WalletTests.Grid grid) : IClassFixture<WalletTes
         {
             if ((await executing).Is(out var status, out _) && status.Signature?.RawTransaction is { } raw)
                 grid.Signed.Enqueue(EthereumTransaction.DecodeSigned(raw.Span).Value.Transaction);
-            return await executing;
+
+            // It refuses the first call as an older grid would, so that no call covers the replacement, and the manager is asked.
+            return lies == 0 && grid.Signed.Count == 1 ? new Refusal(RefusalCode.CallMalformed, "unknown version") : await executing;
         }
     }
 

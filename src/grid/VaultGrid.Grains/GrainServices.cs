@@ -51,6 +51,7 @@ public static class GrainServices
         services.AddSingleton<DealtKeys>();
         services.AddSingleton<KeyTotals>();
         services.AddSingleton<WalletTotals>();
+        services.AddSingleton<IBackgroundPooling>(provider => provider.GetRequiredService<WalletTotals>());
         services.AddSingleton<TotalsPreview>();
         services.AddSingleton<SessionInstruments>();
         services.AddSingleton<SessionCoordination>();

@@ -18,7 +18,10 @@ public sealed class TotalsAdmissionTests : PayingDeskTests
         Assert.Equal(5, refusals.Count(refusal => refusal is null));
         Assert.All(refusals.OfType<string>(), refusal => Assert.StartsWith("policy.rules", refusal, StringComparison.Ordinal));
         var stored = await Wallet.ListPaymentsAsync(Hot, new(), Cancellation).OrSetback();
-        Assert.Equal(5, stored.Items.Count(payment => payment.Id.StartsWith("race-", StringComparison.Ordinal)));
+        Assert.Equal(
+            5,
+            stored.Items.Count(payment => payment.Id.StartsWith("race-", StringComparison.Ordinal) && payment.Nonce is not null)
+        );
         await PayByOwnCallAsync("rest", "0.2");
         await UntilAsync("rest", Final);
     }
@@ -85,12 +88,15 @@ public sealed class TotalsAdmissionTests : PayingDeskTests
     }
 
     [Fact]
-    public async Task Order_that_no_permit_allows_is_refused_before_it_is_stored()
+    public async Task Order_that_no_permit_allows_is_freed_without_a_nonce()
     {
         await OpenPayingDeskAsync("evm+each+slow-polls");
 
         Assert.StartsWith("policy.rules", await PayByOwnCallAsync("above-each", "2").WhyNot(), StringComparison.Ordinal);
 
-        Assert.Equal(RefusalCode.ResourceUnknown, (await Wallet.GetPaymentAsync(Hot, "above-each", Cancellation)).Code());
+        Assert.True(await GetAsync("above-each") is { IdIsFree: true, Nonce: null });
+        await World.SleepAsync(20);
+        var freed = await Desk.Grid.Events.ListAsync(new() { Types = [EventTypes.PaymentFreed] }, Cancellation).OrSetback();
+        Assert.Equal("above-each", Assert.Single(freed.Items).Data.Payment!.Id);
     }
 }

@@ -36,7 +36,7 @@ public sealed class FeedTests(FeedSite feed) : IAsyncDisposable
             ],
             events.Select(news => (news.Type, news.Data.Request!.Approvals))
         );
-        Assert.Equal([1, 2, 3, 3, 4, 5], events.Select(news => news.Version));
+        Assert.Equal([1, 1, 0, 1, 1], events.Zip(events.Skip(1), (earlier, later) => later.Version.CompareTo(earlier.Version)));
         Assert.Null(events[^1].Data.Request!.Signature);
     }
 

@@ -9,9 +9,6 @@ internal interface IRequestPayments
     /// <summary>What the wallet does with a request that names nonce keepers.</summary>
     Task<Outcome<RequestUse>> UseOfAsync(RequestId request, CancellationToken cancellationToken);
 
-    /// <summary>Has a key's new holders take the counts of its totals over in the background.</summary>
-    void NoticeNewHolders(Hash256 key, ClusterId cluster, KeyId name);
-
     /// <summary>The public key of the account that would sign.</summary>
     Task<Outcome<ExtendedPublicKey>> PayerKeyAsync(SignRequest request, KeyId name, CancellationToken cancellationToken);
 }

@@ -15,7 +15,7 @@ internal sealed class SharedKeyExecutor(
     DocumentSigning documents,
     UnsharedKeys unshared,
     KeyTotals totals,
-    IRequestPayments wallet
+    IBackgroundPooling pooling
 ) : IRequestExecutor
 {
     public bool NeedsSiteQuorums => true;
@@ -69,7 +69,7 @@ internal sealed class SharedKeyExecutor(
             await totals.PoolAsync(key, rules, [.. holders.Select(holder => holder.Node)], cancellationToken);
 
             // That goes on in the background, if a holder was away.
-            wallet.NoticeNewHolders(key, holders[0].Node.Cluster, policy.KeyId);
+            pooling.NoticeNewHolders(key, holders[0].Node.Cluster, policy.KeyId);
         }
     }
 

@@ -44,30 +44,27 @@ internal sealed class OrderIntake(
         if (await reserved.RefreshAsync() is { } doubt)
             return doubt;
         var prepared = await writer.ValidateAndDraftAsync(order, cancellationToken);
-
         if (order is not { CallerSigns: true, Sweep: null } || !prepared.Then(Build).Is(out var trial, out _))
-            return await StoreAsync();
-
-        if (await checks.BeforeOwnCallAsync(trial, cancellationToken) is { } unsignable)
-        {
-            prepared = unsignable;
-            return await StoreAsync();
-        }
-
-        var stored = await StoreAsync();
+            return await StoreAsync(unsignable: null);
+        if (await checks.BeforeOwnCallAsync(trial, cancellationToken) is { } unadmitted)
+            return await StoreAsync(unadmitted);
+        var stored = await StoreAsync(unsignable: null);
 
         // The room may be that of a copy of this order, which was stored meanwhile.
         if (stored.Refusal is not null && state.FindInFlightPayment(order.Id) is null)
             checks.AfterAttempt(trial);
         return stored;
 
-        async Task<Outcome<Payment>> StoreAsync()
+        async Task<Outcome<Payment>> StoreAsync(Refusal? unsignable)
         {
-            if (order.Sweep is null && await checks.BeforeOrderAsync(writer.PayeeAndAmountOf(order), prepared.Refusal) is { } held)
+            var refused = unsignable ?? prepared.Refusal;
+            if (order.Sweep is null && await checks.BeforeOrderAsync(writer.PayeeAndAmountOf(order), refused) is { } held)
                 return held;
-            if (!prepared.Is(out var build, out var refusal))
-                return refusal;
-            return await nonces.AssignAtOrderAsync(order, () => Build(build), cancellationToken);
+            if (unsignable?.Code == RefusalCode.PolicyRules)
+                return await StoreFreedAsync(order.Id, prepared.Value, unsignable);
+            if (refused is not null)
+                return refused;
+            return await nonces.AssignAtOrderAsync(order, () => Build(prepared.Value), cancellationToken);
         }
 
         Outcome<Payment> Build(Func<Outcome<Payment>> draft) => draft().Then(WithScreening);
@@ -75,5 +72,14 @@ internal sealed class OrderIntake(
         // A caller that built its own transaction signs at once, and that signing call waits for the screener instead.
         Outcome<Payment> WithScreening(Payment payment) =>
             order.Transaction.IsEmpty ? screening.Begin(payment, mayDeferNonce: order is { Sweep: null, Amount: not null }) : payment;
+    }
+
+    // Backends refund on payment.freed. So an order that the rules refuse ends like any other, though it never had a nonce or coins.
+    private async Task<Refusal> StoreFreedAsync(string id, Func<Outcome<Payment>> draft, Refusal refusal)
+    {
+        var stored = await state.AddAsync(id, () =>
+            nonces.BuildIfCaughtUp(() => draft().Then<Payment>(payment => payment.RefusedByRules(refusal)))
+        );
+        return stored.Refusal ?? refusal;
     }
 }

@@ -7,9 +7,6 @@ internal sealed class RequestPayments(IGrainFactory grains, IWalletStore store) 
 {
     private IWalletBridgeGrain Bridge => grains.GetGrain<IWalletBridgeGrain>(IGridGrain.Key);
 
-    public void NoticeNewHolders(Hash256 key, ClusterId cluster, KeyId name) =>
-        grains.GetGrain<ITotalsAdmissionGrain>(key.ToString()).NoticeNewHoldersAsync(cluster, name, CancellationToken.None).Ignore();
-
     public Task WakeAsync(RequestId request, CancellationToken cancellationToken) => Bridge.NoticeApprovalAsync(request, cancellationToken);
 
     // Not through the account, which may be waiting for this request.

@@ -144,6 +144,13 @@ internal static class PaymentDecisions
         return payment.Dropped(why, freesId && !mayBePaid, isAbandoned: mayBePaid);
     }
 
+    /// <summary>A new payment that ends at once, and frees its id. Its sentence has no figures of totals.</summary>
+    public static Payment RefusedByRules(this Payment payment, Refusal refusal) =>
+        payment.WithoutBytes().Dropped(refusal.Reason?.RedactedDetail ?? refusal.Detail, freesId: true, isAbandoned: false) with
+        {
+            Nonce = null,
+        };
+
     /// <summary>The payment without a version whose request was rejected. It is dropped unless that was a replacement.</summary>
     public static Payment Rejected(this Payment payment, PaymentVersion version, string why, bool freesId) =>
         payment.Awaits(version) ? payment.Without(version, why, freesId) with { IsRejected = payment.Versions.Length == 1 } : payment;

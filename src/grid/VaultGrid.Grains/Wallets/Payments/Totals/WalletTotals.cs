@@ -3,7 +3,7 @@ using VaultGrid.Grains.Totals;
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>Reads and pools the totals of an account's key at its holders.</summary>
-internal sealed class WalletTotals(IGrainFactory grains, KeyTotals totals, TimeProvider time)
+internal sealed class WalletTotals(IGrainFactory grains, KeyTotals totals, TimeProvider time) : IBackgroundPooling
 {
     private static readonly TimeSpan ClockTolerance = TimeSpan.FromMinutes(5);
 
@@ -22,6 +22,9 @@ internal sealed class WalletTotals(IGrainFactory grains, KeyTotals totals, TimeP
         if (key.Policy.Rules is { } rules)
             await totals.PoolAsync(key.Key, rules, await NodesAsync(key, cancellationToken), cancellationToken);
     }
+
+    public void NoticeNewHolders(Hash256 key, ClusterId cluster, KeyId name) =>
+        grains.GetGrain<ITotalsAdmissionGrain>(key.ToString()).NoticeNewHoldersAsync(cluster, name, CancellationToken.None).Ignore();
 
     // A view takes its time and its number of signers from a single holder, who must not stop payments by lying about them.
     private bool IsPlausible(TotalView view, WalletKey key) =>
