@@ -6,8 +6,8 @@ namespace VaultGrid.Grains.Tests.Desks;
 [OnLoop, Long]
 public sealed class DatabaseAlarmTests : PayingDeskTests
 {
-    [Theory, InlineData(false), InlineData(true)]
-    public async Task Feed_says_since_when_orders_may_be_forgotten(bool restarts)
+    [Theory, InlineData(false, false), InlineData(false, true), InlineData(true, false)]
+    public async Task Feed_says_since_when_orders_may_be_forgotten(bool restarts, bool failsCommits)
     {
         await OpenPayingDeskAsync("evm+slow-polls");
         var before = World.Clock.GetUtcNow();
@@ -23,7 +23,7 @@ public sealed class DatabaseAlarmTests : PayingDeskTests
         }
 
         await Scene.Mishaps.FailOverAsync(World.Dice.For("failover"));
-        Desk.Estate.Home.Database.IsFull = true;
+        Desk.Estate.Home.Database.IsFull = failsCommits;
         await World.SleepAsync(120);
         Desk.Estate.Home.Database.IsFull = false;
 
