@@ -71,6 +71,7 @@ public sealed class StuckPaymentTests : PayingDeskTests
         await OpenPayingDeskAsync(FirstDay);
         await StickAsync("stuck");
         var cancellation = await CancelAsync(new() { ByQuorum = true });
+        Assert.Equal(ReasonKind.ApprovalsMissing, cancellation.Reason?.Kind);
         await Scene.Freezing.BeginAsync(client: null);
         await ApproveAsync(cancellation);
 

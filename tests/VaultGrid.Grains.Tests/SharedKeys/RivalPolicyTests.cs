@@ -70,7 +70,12 @@ public sealed class RivalPolicyTests
         var (key, first) = await site.MakeSharedAsync("vault");
         var taken = first.Next() with { Refresh = TimeSpan.FromDays(30) };
         var rival = first.Next() with { Refresh = TimeSpan.FromDays(60) };
-        Lose((node, kind) => kind == EnclaveCallKind.DescribeKey || (kind == EnclaveCallKind.Perform && node.Index > 1));
+
+        // The others refuse for good, so that only the first holder's statements tell of the change.
+        _calls.Refuses = (node, kind) =>
+            kind == EnclaveCallKind.DescribeKey ? RefusalCode.EnclaveDetached
+            : kind == EnclaveCallKind.Perform && node.Index > 1 ? RefusalCode.StateStale
+            : null;
         Assert.NotNull((await site.ExecuteAsync(site.Admins.ChangePolicy(key, first, taken), taken.ToUtf8())).Refusal);
 
         var request = site.Admins.ChangePolicy(key, first, rival);
