@@ -74,7 +74,7 @@ public sealed class RivalPolicyTests
         // The others refuse for good, so that only the first holder's statements tell of the change.
         _calls.Refuses = (node, kind) =>
             kind == EnclaveCallKind.DescribeKey ? RefusalCode.EnclaveDetached
-            : kind == EnclaveCallKind.Perform && node.Index > 1 ? RefusalCode.StateStale
+            : kind == EnclaveCallKind.Perform && node.Index > 1 ? RefusalCode.ApprovalQuorum
             : null;
         Assert.NotNull((await site.ExecuteAsync(site.Admins.ChangePolicy(key, first, taken), taken.ToUtf8())).Refusal);
 
