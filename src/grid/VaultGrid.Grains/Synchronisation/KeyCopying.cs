@@ -13,6 +13,10 @@ internal sealed class KeyCopying(IGrainFactory grains)
         foreach (var holder in missing.Holders)
         {
             var outcome = await CopyAsync(missing, holder, cancellationToken);
+
+            // A joiner whose earlier step waited for witnesses has spent its nonce in vain. That step is witnessed by now.
+            if (outcome.Refusal?.Code == RefusalCode.JoinReplayed)
+                outcome = await CopyAsync(missing, holder, cancellationToken);
             if (outcome.Is(out _, out var refusal))
                 return outcome;
             last = refusal;
