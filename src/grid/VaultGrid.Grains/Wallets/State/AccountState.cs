@@ -301,8 +301,8 @@ internal sealed partial class AccountState(IWalletStore store, WalletAccount acc
 
         // A dropped payment's event is deferred until the ledger has the drop, since a backend may refund on that event.
         var published = await FindDroppedPaymentsAsync(Account.Untold.Except(change.Account.Untold));
-        var isDeferred = changed.ToLookup(payment => payment.IsDroppedOrder() && !change.Noted.Contains(payment.Id));
-        var next = PaymentCommitRules.WithPendingDropEvents(change.Account, changed, isDeferred[true]) with
+        var isDeferred = changed.ToLookup(payment => PaymentCommitRules.DefersDropEvent(payment, change));
+        var next = PaymentCommitRules.WithPendingDropEvents(change, changed, isDeferred[true], now) with
         {
             EventVersion = Math.Max(Account.EventVersion + 1, now.ToUnixTimeMilliseconds()),
         };

@@ -3,6 +3,9 @@ namespace VaultGrid.Grains.Wallets;
 /// <summary>Derives what else must change when a commit changes payments.</summary>
 internal static class PaymentCommitRules
 {
+    // No backend still waits to hear that an older id was freed. This bounds the pending events while a whole ledger is replayed.
+    private static readonly TimeSpan OldestReplayedDrop = TimeSpan.FromDays(30);
+
     // How long an idle account keeps checking its newest final block for a reorganisation. Afterwards, only commands check.
     private static readonly TimeSpan ReorgWatchTime = TimeSpan.FromDays(1);
 
@@ -56,14 +59,26 @@ internal static class PaymentCommitRules
     /// Records the dropped payments whose events may be published only once the ledger has the drop. A new order of the same id discards
     /// such an event.
     /// </summary>
-    public static WalletAccount WithPendingDropEvents(WalletAccount account, Payment[] changed, IEnumerable<Payment> dropped)
+    public static WalletAccount WithPendingDropEvents(
+        AccountChange change,
+        Payment[] changed,
+        IEnumerable<Payment> dropped,
+        DateTimeOffset now
+    )
     {
         var ids = changed.Select(payment => payment.Id).ToHashSet();
-        return account with
+        var awaited = dropped.Where(payment => !change.Noted.Contains(payment.Id) || now - payment.Ordered < OldestReplayedDrop);
+        return change.Account with
         {
-            Untold = account.Untold.RemoveAll(drop => ids.Contains(drop.Id)).AddRange(dropped.Select(PendingDropEventOf)),
+            Untold = change.Account.Untold.RemoveAll(drop => ids.Contains(drop.Id)).AddRange(awaited.Select(PendingDropEventOf)),
         };
     }
+
+    /// <summary>
+    /// True for a drop that the ledger lacks. Also for a freed id that a replay brings back, since a later entry may show it paid.
+    /// </summary>
+    public static bool DefersDropEvent(Payment payment, AccountChange change) =>
+        payment.IsDroppedOrder() && (payment.FreesId || !change.Noted.Contains(payment.Id));
 
     public static UntoldDrop PendingDropEventOf(Payment payment) => new(payment.Id, payment.Number);
 }
