@@ -61,8 +61,13 @@ internal sealed class CallJournal
     }
 
     /// <summary>The order of the last call for this very transaction. A nonce that was given back may go to an equal order.</summary>
+    /// <remarks>It searches from the end, since the calls that are asked about are mostly recent.</remarks>
     public UInt128 LastOrderOf(MadeCall call) =>
-        _days.Values.SelectMany(day => day.Calls).LastOrDefault(other => (other.Nonce, other.Terms) == (call.Nonce, call.Terms)).Order;
+        _days
+            .Values.Reverse()
+            .Select(day => day.Calls.FindLast(other => (other.Nonce, other.Terms) == (call.Nonce, call.Terms)))
+            .FirstOrDefault(found => found != default)
+            .Order;
 
     /// <summary>Stores a call durably.</summary>
     public void Add(MadeCall call)

@@ -50,8 +50,8 @@ internal sealed class OrderIntake(
             return await StoreAsync(unadmitted);
         var stored = await StoreAsync(unsignable: null);
 
-        // The room may be that of a copy of this order, which was stored meanwhile.
-        if (stored.Refusal is not null && state.FindInFlightPayment(order.Id) is null)
+        // Also where this order was refused, the room may be that of a copy which was stored meanwhile.
+        if (state.FindInFlightPayment(order.Id) is not { State: PaymentState.AwaitsSignature })
             checks.AfterAttempt(trial);
         return stored;
 

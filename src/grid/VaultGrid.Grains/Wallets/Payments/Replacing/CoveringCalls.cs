@@ -22,10 +22,5 @@ internal sealed class CoveringCalls(WalletSigningRequests requests, TimeProvider
     }
 
     private static SignRequest? Read(ReadOnlyMemory<byte> call, PaymentVersion signed) =>
-        CallDocument.Is(call.Span)
-        && RecentRequests.Read(call.Span).Is(out var document, out _)
-        && document.Request is SignRequest { FeeCeiling: not null, Subject: SigningSubject.Document named } request
-        && named.Hash == Hash256.Sha256(signed.Transaction.Span)
-            ? request
-            : null;
+        OwnCallReader.RequestFor(signed, call) is { FeeCeiling: not null } request ? request : null;
 }

@@ -39,12 +39,15 @@ internal sealed class PaymentReplacer(
             payment = await dropper.DropPendingAsync(payment, $"cancelled by {command.Caller}", cancellationToken);
         if (command.Cancels && payment.State == PaymentState.Dropped)
             return payment;
-        return await ReplaceByFeeAsync(payment, command, needsNewApprovals: false, cancellationToken);
+        return await ReplaceByFeeAsync(payment, command, mayAskApprovers: true, needsNewApprovals: false, cancellationToken);
     }
 
     /// <summary>Speeds a payment up within its fee ceiling. A speed-up that would need new approvals is left to people.</summary>
-    public Task BumpFeeAsync(Payment payment, CancellationToken cancellationToken) =>
-        BumpFeeAsync(payment, needsNewCall: false, cancellationToken);
+    public Task BumpFeeAsync(Payment payment, CancellationToken cancellationToken)
+    {
+        var command = new ReplacePayment(payment.Id, Cancels: false, payment.Caller, null, null, GivesUp: false, FreesId: false);
+        return ReplaceByFeeAsync(payment, command, mayAskApprovers: false, needsNewApprovals: false, cancellationToken);
+    }
 
     private static bool IsRepeatedCommand(Payment payment, ReplacePayment command)
     {
@@ -64,22 +67,6 @@ internal sealed class PaymentReplacer(
 
         // A replacement that waits for its caller's signature may have been refused since. So it stands in only for the same command.
         bool AsksForOffer(PaymentVersion offer) => !command.ByQuorum && offer.Cancels == (command.Cancels || payment.LastSigned()!.Cancels);
-    }
-
-    private async Task BumpFeeAsync(Payment payment, bool needsNewCall, CancellationToken cancellationToken)
-    {
-        var command = new ReplacePayment(payment.Id, Cancels: false, payment.Caller, null, null, GivesUp: false, FreesId: false);
-        var written = await writer.BuildAsync(payment, command, needsNewCall, cancellationToken);
-        if (!written.Is(out var next, out _) || next is { RequestId: not null, ApprovedIn: null })
-            return;
-        var replaced = await AddReplacementAsync(payment, next);
-        if (!replaced.Awaits(next))
-            return;
-        replaced = await pipeline.SignAndSendAsync(replaced, skipsBackoff: true, cancellationToken);
-
-        // The payment's own call may no longer count, such as after a revocation. Its caller is then asked for another.
-        if (payment.IsUnderOwnCall(next) && replaced.Versions[^1].Hash == payment.LastSigned()!.Hash)
-            await BumpFeeAsync(replaced, needsNewCall: true, cancellationToken);
     }
 
     // A Bitcoin batch is one transaction, which can't be sped up or cancelled for a single payout.
@@ -105,6 +92,7 @@ internal sealed class PaymentReplacer(
     private async Task<Outcome<Payment>> ReplaceByFeeAsync(
         Payment payment,
         ReplacePayment command,
+        bool mayAskApprovers,
         bool needsNewApprovals,
         CancellationToken cancellationToken
     )
@@ -115,11 +103,14 @@ internal sealed class PaymentReplacer(
         if (!written.Is(out var next, out var refusal))
             return refusal;
 
+        if (!mayAskApprovers && next is { RequestId: not null, ApprovedIn: null })
+            return payment;
+
         // An earlier replacement that is still unsigned makes way only now, so that a refused command changes nothing.
         var replaced = payment.LastSigned()!.Hash;
         payment = await dropper.DropPendingAsync(payment, $"{command.Caller} ordered another replacement", cancellationToken);
         if (payment.LastSigned()!.Hash != replaced)
-            return await ReplaceByFeeAsync(payment, command, needsNewApprovals, cancellationToken);
+            return await ReplaceByFeeAsync(payment, command, mayAskApprovers, needsNewApprovals, cancellationToken);
 
         payment = await AddReplacementAsync(payment, next);
         if (!payment.Awaits(next))
@@ -131,7 +122,7 @@ internal sealed class PaymentReplacer(
             return new Refusal(RefusalCode.WalletConflict, payment.Detail ?? "it is in a block already");
 
         // The payment's original approvals or own call may no longer count, such as after a revocation.
-        return await ReplaceByFeeAsync(payment, command, needsNewApprovals: true, cancellationToken);
+        return await ReplaceByFeeAsync(payment, command, mayAskApprovers, needsNewApprovals: true, cancellationToken);
     }
 
     // The replacement is not stored if the payment was mined or replaced while the replacement was being built.

@@ -40,14 +40,12 @@ internal sealed class AdmissionBook(TimeProvider time)
     private Dictionary<Hash256, Counted> _counts = [];
     private DateTimeOffset _read;
     private string? _hasTurn;
+    private bool _isPooling;
 
     public static TotalsVerdict Admitted { get; } = new(Total: null, Refusal: null);
 
     /// <summary>The key as of the last reading.</summary>
     public WalletKey? Key { get; private set; }
-
-    /// <summary>True while holders pool in the background.</summary>
-    public bool IsPooling { get; set; }
 
     /// <summary>True while a payment is being signed for which holders pool anyway.</summary>
     public bool IsTurnTaken => _hasTurn is not null && IsBeingSigned(_hasTurn);
@@ -67,6 +65,20 @@ internal sealed class AdmissionBook(TimeProvider time)
         foreach (var (total, amount) in counted)
             _settled[total] = _settled[total].Minus(amount);
         (Key, _read, _counts) = (key, began, views.ToDictionary(view => view.Name, view => new Counted(view)));
+    }
+
+    /// <summary>Gives no payment the turn while holders pool in the background.</summary>
+    public async Task WhilePoolingAsync(Func<Task> pool)
+    {
+        _isPooling = true;
+        try
+        {
+            await pool();
+        }
+        finally
+        {
+            _isPooling = false;
+        }
     }
 
     /// <summary>Admits a claim by recent counts, if it fits whichever holders sign it.</summary>
@@ -147,7 +159,7 @@ internal sealed class AdmissionBook(TimeProvider time)
     private bool TryTakeTurn(TotalsClaim claim)
     {
         var needsPooling = claim.Uses.Any(use => WithUncounted(use, claim) > _counts.GetValueOrDefault(use.Total)?.RoomBeforePooling);
-        var isAlone = !IsPooling && !_open.Keys.Any(other => other != claim.Payment && IsBeingSigned(other));
+        var isAlone = !_isPooling && !_open.Keys.Any(other => other != claim.Payment && IsBeingSigned(other));
         if (needsPooling && !_queue.Contains(claim.Payment))
             _queue.Add(claim.Payment);
         if ((_queue is [var next, ..] && next != claim.Payment) || (needsPooling && !isAlone))

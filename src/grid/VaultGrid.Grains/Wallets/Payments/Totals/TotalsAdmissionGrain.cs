@@ -74,11 +74,10 @@ internal sealed class TotalsAdmissionGrain(WalletTotals totals, TimeProvider tim
     {
         if (_book.IsTurnTaken)
             return;
-        _book.IsPooling = true;
         try
         {
             var key = _book.Key!;
-            await totals.PoolAsync(key, cancellationToken);
+            await _book.WhilePoolingAsync(() => totals.PoolAsync(key, cancellationToken));
             var isRead = await ReadAsync(key.Clusters[0], key.Policy.KeyId);
             if (isRead && _book.IsWorthPooling)
                 return;
@@ -88,10 +87,6 @@ internal sealed class TotalsAdmissionGrain(WalletTotals totals, TimeProvider tim
         catch (Exception exception) when (exception.MayPass())
         {
             // The timer tries again.
-        }
-        finally
-        {
-            _book.IsPooling = false;
         }
     }
 }

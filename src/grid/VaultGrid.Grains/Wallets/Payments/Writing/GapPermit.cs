@@ -29,11 +29,7 @@ internal sealed record GapPermit(ReadOnlyMemory<byte> Bytes, SignRequest Request
 
     /// <summary>True where an unsigned payment was offered gaps, and this is a call for its transaction that names some.</summary>
     public static bool IsCallFor(Payment payment, ReadOnlyMemory<byte> call) =>
-        payment.OfferedGaps is not null
-        && payment.NeedsCaller()
-        && CallDocument.Is(call.Span)
-        && In(call, default)?.Request.Subject is SigningSubject.Document named
-        && named.Hash == Hash256.Sha256(payment.Versions[0].Transaction.Span);
+        payment.OfferedGaps is not null && payment.NeedsCaller() && OwnCallReader.RequestFor(payment.Versions[0], call)?.Gaps is not null;
 
     /// <summary>Stores the client's signing call on the payment, as its gap permit. Only enclaves verify the call.</summary>
     public static Payment Keep(Payment payment, ReadOnlyMemory<byte> call) =>
