@@ -1,3 +1,4 @@
+using VaultGrid.Grains.Wallets;
 using VaultGrid.Simulation;
 
 namespace VaultGrid.Grains.Tests.Desks;
@@ -6,33 +7,83 @@ namespace VaultGrid.Grains.Tests.Desks;
 [OnLoop, Long]
 public sealed class DatabaseAlarmTests : PayingDeskTests
 {
-    [Theory, InlineData(false, false), InlineData(false, true), InlineData(true, false)]
-    public async Task Feed_says_since_when_orders_may_be_forgotten(bool restarts, bool failsCommits)
+    [Theory, InlineData(false), InlineData(true)]
+    public async Task Running_silo_says_since_when_orders_may_be_forgotten(bool failsCommits)
     {
-        await OpenPayingDeskAsync("evm+slow-polls");
-        var before = World.Clock.GetUtcNow();
-        await AskAsync("kept");
-        await Scene.Mishaps.CopyAsync();
-        await World.SleepAsync(10);
-        var forgotten = await AskAsync("forgotten", "2");
-
-        if (restarts)
-        {
-            await PayByOwnCallAsync("signed");
-            await Desk.Estate.Home.RestartAsync();
-        }
+        var (kept, forgotten) = await OrderAroundCopyAsync();
 
         await Scene.Mishaps.FailOverAsync(World.Dice.For("failover"));
         Desk.Estate.Home.Database.IsFull = failsCommits;
         await World.SleepAsync(120);
         Desk.Estate.Home.Database.IsFull = false;
 
-        await InsistAsync("the alarm", async () =>
-        {
-            var raised = await Desk.Grid.Events.ListAsync(new() { Types = [EventTypes.AlarmRaised] }, Cancellation).OrSetback();
-            var alarm = raised.Items.FirstOrDefault(news => (news.Account, news.Data.Alarm!.Kind) == (Hot, "database"))?.Data.Alarm;
-            Setbacks.Unless(alarm is not null, "the feed has none");
-            Assert.InRange(alarm!.Since!.Value, before.AddSeconds(-1), forgotten.Ordered);
-        });
+        await DemandAlarmAsync(kept, forgotten);
     }
+
+    [Theory, InlineData(false), InlineData(true)]
+    public async Task Restarted_silo_says_so_too_even_if_only_unsigned_orders_are_forgotten(bool hasSigned)
+    {
+        var (kept, forgotten) = await OrderAroundCopyAsync();
+        await (hasSigned ? PayByOwnCallAsync("signed") : World.SleepAsync(60));
+
+        await Desk.Estate.Home.RestartAsync();
+        await Scene.Mishaps.FailOverAsync(World.Dice.For("failover"));
+
+        await DemandAlarmAsync(kept, forgotten);
+    }
+
+    [Fact]
+    public async Task Restart_after_a_checkpoint_raises_no_alarm()
+    {
+        await OrderAroundCopyAsync();
+        await World.SleepAsync(60);
+
+        await Desk.Estate.Home.RestartAsync();
+        await PayByOwnCallAsync("later");
+        await World.SleepAsync(60);
+
+        Assert.Null(await FindAlarmAsync());
+    }
+
+    [Fact]
+    public async Task Replay_announces_an_id_as_freed_only_if_no_later_page_of_the_ledger_shows_it_paid()
+    {
+        await OpenPayingDeskAsync("evm+each+slow-polls");
+        await Scene.Mishaps.CopyAsync();
+        Assert.NotNull(await PayByOwnCallAsync("still-free", "2").WhyNot());
+        Assert.NotNull(await PayByOwnCallAsync("paid-later", "2").WhyNot());
+        var page = new AddressOrder { References = [.. Enumerable.Range(0, LogEntryTree.PageLength).Select(n => $"customer-{n}")] };
+        await Wallet.IssueAddressesAsync(Hot, page, Cancellation).OrSetback();
+        await PayByOwnCallAsync("paid-later");
+
+        await Scene.Mishaps.FailOverAsync(World.Dice.For("failover"));
+        await UntilAsync("paid-later", PaymentStates.Final);
+        await World.SleepAsync(20);
+
+        var freed = await Desk.Grid.Events.ListAsync(new() { Types = [EventTypes.PaymentFreed] }, Cancellation).OrSetback();
+        Assert.Equal("still-free", Assert.Single(freed.Items).Data.Payment!.Id);
+    }
+
+    private async Task<(PaymentStatus Kept, PaymentStatus Forgotten)> OrderAroundCopyAsync()
+    {
+        await OpenPayingDeskAsync("evm+slow-polls");
+        var kept = await AskAsync("kept");
+        await World.SleepAsync(60);
+        await Scene.Mishaps.CopyAsync();
+        await World.SleepAsync(10);
+        return (kept, await AskAsync("forgotten", "2"));
+    }
+
+    private async Task<GridEvent?> FindAlarmAsync()
+    {
+        var raised = await Desk.Grid.Events.ListAsync(new() { Types = [EventTypes.AlarmRaised] }, Cancellation).OrSetback();
+        return raised.Items.FirstOrDefault(news => (news.Account, news.Data.Alarm!.Kind) == (Hot, "database"));
+    }
+
+    private Task DemandAlarmAsync(PaymentStatus kept, PaymentStatus forgotten) => InsistAsync("the alarm", async () =>
+        {
+            var alarm = (await FindAlarmAsync())?.Data.Alarm;
+            Setbacks.Unless(alarm is not null, "the feed has none");
+            Assert.InRange(alarm!.Since!.Value, kept.Ordered.AddSeconds(-1), forgotten.Ordered);
+        });
 }

@@ -44,6 +44,7 @@ public sealed record SeededNote : WalletNote
 }
 
 /// <summary>Payments have ended in final blocks, or have lost those. Nothing waits for this note.</summary>
+/// <remarks>Without payments it is a checkpoint (<see cref="LedgerState.AnnouncedCheckpoint"/>), which older silos pass over.</remarks>
 [GenerateSerializer, Immutable, Alias("vg.wallet.note.ends.v1")]
 public sealed record EndsNote : WalletNote
 {

@@ -71,6 +71,10 @@ public sealed record LedgerState
     /// <summary>The keys that wallets have sealed its records with. This database uses the first. No holder may learn one.</summary>
     [Id(16)]
     public ImmutableArray<Hash256> SealKeys { get; init; } = [];
+
+    /// <summary>The index at which the last checkpoint was to be appended. One at another index shows that this row went back.</summary>
+    [Id(17), Droppable]
+    public long? AnnouncedCheckpoint { get; init; }
 }
 
 /// <summary>Names a note.</summary>

@@ -45,9 +45,6 @@ internal sealed class AccountPoller(ActiveAccount account, TimeProvider time)
     {
         var isFullPoll = _polls++ % PollsPerFullPoll == 0;
 
-        // A database that went back may have lost unsigned orders, of which no ledger knows, and their callers must hear that.
-        if (isFullPoll && State.Open.Any(payment => payment.State == PaymentState.AwaitsSignature))
-            await State.EnsureCurrentAsync();
         if (await account.Ledger.CatchUpAsync() is not null)
             return null;
         if (State.Open.Any(payment => payment.State == PaymentState.AwaitsNode))
@@ -68,6 +65,8 @@ internal sealed class AccountPoller(ActiveAccount account, TimeProvider time)
         await account.Pipeline.SignAndSendDueAsync(cancellationToken);
         await account.BatchSigning.AdvanceAsync(cancellationToken);
         _ = await account.Barrier.PublishDroppedPaymentsAsync();
+        if (isFullPoll)
+            await account.Barrier.GuardUnsignedOrdersAsync();
         if (chainFailure is not null)
             return chainFailure;
 

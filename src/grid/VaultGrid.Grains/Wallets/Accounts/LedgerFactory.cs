@@ -19,7 +19,7 @@ internal sealed class LedgerFactory(
         var applier = new LedgerEntryApplier(grains, depositReplay, row, replayPayments, time);
         var journal = new LegacyJournal(grains, store, row, applier, serializer, time);
         var validator = new LedgerEntryValidator(store, depositReplay, row);
-        var replay = new LedgerReplay(row, applier, validator, journal, new LedgerSeed(store, depositReplay));
+        var replay = new LedgerReplay(row, applier, validator, journal, new LedgerSeed(store, depositReplay), time);
         return new LedgerCoordinator(row, replica => new(host, replica, serializer, time), holders, replay, validator, journal, time);
     }
 }

@@ -13,4 +13,7 @@ internal interface ILedger
     /// Commits ledger entries for changes already in the database. Refused if newer ledger entries have since overwritten those changes.
     /// </summary>
     Task<Refusal?> AppendAsync(IEnumerable<WalletNote> entries);
+
+    /// <summary>Makes the loss of the orders up to this payment number noticeable, though the ledger has no unsigned order.</summary>
+    Task<Refusal?> CheckpointAsync(long payment);
 }

@@ -55,6 +55,13 @@ internal sealed class LedgerCoordinator(
         return await AwaitWithTimeoutAsync(RunLockedAsync(log => ValidateAndAppendAsync(log, appended)), CallerTimeout);
     }
 
+    public async Task<Refusal?> CheckpointAsync(long payment)
+    {
+        if (payment <= row.Replica.LastCheckpointedPayment || !State.IsSeeded)
+            return null;
+        return await AwaitWithTimeoutAsync(RunLockedAsync(log => AppendCheckpointAsync(log, payment)), CallerTimeout);
+    }
+
     /// <summary>
     /// Catches the database and all followers up, and reconfigures if the key's nodes have changed. A timeout is no refusal.
     /// </summary>
@@ -170,6 +177,28 @@ internal sealed class LedgerCoordinator(
             return appendFailure;
         if (settlements is not null)
             log.Replica.MarkFinalStatesAppended(settlements);
+        return null;
+    }
+
+    // The row announces the checkpoint first. So only a row that went back, and none that a crash left, is surprised by it.
+    private async Task<Refusal?> AppendCheckpointAsync(ReplicatedLog log, long payment)
+    {
+        if (await ReplayAsync(log, asLeader: true) is { } replayFailure)
+            return replayFailure;
+
+        // Calls whose callers have timed out may have queued up.
+        if (payment <= log.Replica.LastCheckpointedPayment)
+            return null;
+
+        log.Replica.AnnounceCheckpoint();
+        if (!await row.SaveReplicaAsync(log.Replica))
+            return LedgerRefusals.Stale;
+
+        var checkpoint = new EndsNote { Account = Account.Name, Payments = [] };
+        if (await LedgerReplay.AppendAndMarkAppliedAsync(log, [checkpoint]) is { } refusal)
+            return refusal;
+
+        log.Replica.LastCheckpointedPayment = Math.Min(payment, Account.Payments);
         return null;
     }
 

@@ -50,7 +50,7 @@ internal sealed class LedgerEntryValidator(IWalletStore store, IDepositReplay de
     /// </summary>
     public async Task<List<WalletNote>> WithoutConflictsAsync(List<WalletNote> entries)
     {
-        var kept = entries.FindAll(entry => entry is not (TermNote or SeededNote));
+        var kept = entries.FindAll(entry => entry is not (TermNote or SeededNote) && !entry.IsCheckpoint());
         foreach (var entry in entries.OfType<PayoutNote>())
         {
             foreach (var logged in entry.Payments)

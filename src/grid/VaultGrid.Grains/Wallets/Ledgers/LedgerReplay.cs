@@ -9,7 +9,8 @@ internal sealed class LedgerReplay(
     LedgerEntryApplier applier,
     LedgerEntryValidator validator,
     LegacyJournal journal,
-    LedgerSeed seed
+    LedgerSeed seed,
+    TimeProvider time
 )
 {
     /// <summary>Commits entries whose effects the database already has. The caller leads, and has applied all earlier entries.</summary>
@@ -93,6 +94,9 @@ internal sealed class LedgerReplay(
         await foreach (var page in path.Pages)
         {
             var entries = log.Tree.Decode(page);
+            if (page.Where((_, at) => entries[at].IsCheckpoint()).Any(one => one.Place.Number != replica.State.AnnouncedCheckpoint))
+                replica.MarkDatabaseWentBack(row.Account.Name, time.GetUtcNow());
+
             if (await applier.ApplyAsync(entries, replica, acceptsLoss) is { } applyFailure)
                 return applyFailure;
             replica.MarkApplied(page[^1].Place);

@@ -19,4 +19,7 @@ internal sealed class ParentAccountLedger(IGrainFactory grains, AccountState row
     }
 
     public Task<Refusal?> AppendAsync(IEnumerable<WalletNote> entries) => grains.AppendToLedgerAsync(row.Account, entries);
+
+    // Nobody has to repeat a sweep that the database has lost.
+    public Task<Refusal?> CheckpointAsync(long payment) => Task.FromResult<Refusal?>(null);
 }

@@ -69,6 +69,16 @@ internal sealed class LedgerBarrier(AccountState state, ILedger ledger, PayoutEn
         return await _publishing.RunAsync(CommitDroppedPaymentsAsync, Freshness.StartedAfterNow);
     }
 
+    /// <summary>Sees to it that a database that loses the unsigned orders raises its alarm, under this silo or a later one.</summary>
+    public async Task GuardUnsignedOrdersAsync()
+    {
+        if (state.Open.Where(payment => payment.State == PaymentState.AwaitsSignature).MaxBy(payment => payment.Number) is not { } newest)
+            return;
+
+        await state.EnsureCurrentAsync();
+        _ = await ledger.CheckpointAsync(newest.Number);
+    }
+
     private static ImmutableArray<Payment> PaymentsInResponse(object answer) =>
         answer switch
         {

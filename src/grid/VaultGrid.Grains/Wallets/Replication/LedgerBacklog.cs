@@ -16,6 +16,9 @@ internal static class LedgerBacklog
     public static bool HasFinalPaymentsToAppend(this LedgerState state, int minimum) =>
         state.Corrections > 0 || state.UnnotedEnds.Sum(run => (long)(run.Last - run.First + 1)) >= minimum;
 
+    /// <summary>True for an entry that says only that the database had unsigned orders (Ledgers/SPEC.md, "The database").</summary>
+    public static bool IsCheckpoint(this WalletNote entry) => entry is EndsNote { Payments: [] };
+
     public static bool IsSignatureUnlogged(this LedgerState state, Payment payment) =>
         state.UnnotedSignatures.Any(run => run.Has((ulong)payment.Number));
 

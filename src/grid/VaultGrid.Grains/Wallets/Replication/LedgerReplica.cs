@@ -46,6 +46,9 @@ internal sealed class LedgerReplica(LedgerState stored)
     /// <summary>The entries that the account's next database transaction must store.</summary>
     public IReadOnlyDictionary<NotePlace, LedgerRecord> Unsaved => _unsaved;
 
+    /// <summary>The number of the newest payment that this replica has appended a checkpoint for.</summary>
+    public long LastCheckpointedPayment { get; set; }
+
     public void BeginElection(long term)
     {
         AssertInvariant(term > CurrentTerm, "I1: an election must raise the term");
@@ -167,6 +170,9 @@ internal sealed class LedgerReplica(LedgerState stored)
 
     /// <summary>Raises the same alarm for a loss that isn't counted, such as of unsigned orders or decisions on deposits.</summary>
     public void MarkDatabaseWentBack(string account, DateTimeOffset now) => AddRestoredRecordCount(new(account, 0, 0, 0), now);
+
+    /// <summary>Records that the next entry will be a checkpoint.</summary>
+    public void AnnounceCheckpoint() => State = State with { AnnouncedCheckpoint = LastEntry.Number + 1 };
 
     /// <summary>Has the chain rescanned from this block or an earlier one, for deposits to restored addresses.</summary>
     public void ScheduleDepositRescan(ulong block) => State = State with { RescanFrom = Math.Min(block, State.RescanFrom ?? block) };
