@@ -109,6 +109,29 @@ public sealed class ReviewedDepositTests : SimulatedDeskTests
         await DemandEventsAsync(deposit, "held final frozen refused returned");
     }
 
+    [Theory, InlineData("evm"), InlineData("bitcoin")]
+    public async Task Frozen_deposit_that_was_swept_is_returned_when_little_else_is_left(string chain)
+    {
+        var deposit = await OpenWithDepositAsync(chain);
+        await SweepDownToAsync(await AddressOfAsync("alerted"), 0);
+        await FreezeAndRefuseAsync(deposit);
+        var rest = new PaymentOrder
+        {
+            Id = "rest",
+            To = Ledger.StrangerAddress(904),
+            Amount = "119.5",
+            Unlisted = true,
+        };
+        await OrderAndApproveAsync(Desk.Hot.Name, rest);
+        await InsistAsync("the rest has left", async () =>
+        {
+            var payment = await Wallet.GetPaymentAsync(Desk.Hot.Name, rest.Id, VaultSite.Cancellation).OrSetback();
+            Setbacks.Unless(payment.State == PaymentStates.Final, $"{payment.State}: {payment.Detail}");
+        });
+
+        await ReturnAsync(deposit);
+    }
+
     [Fact]
     public async Task Frozen_deposit_that_was_swept_out_of_its_account_is_returned_from_that_account()
     {
@@ -176,6 +199,12 @@ public sealed class ReviewedDepositTests : SimulatedDeskTests
         await UntilAsync("alerted", "2", DepositStates.Frozen);
     }
 
+    private async Task OrderAndApproveAsync(string payer, PaymentOrder order)
+    {
+        var ordered = await new OrderVerifier(Desk.Grid, Desk.Verifier).SendAsync(payer, order, VaultSite.Cancellation).OrSetback();
+        await Scene.Estate.Admins.ApproveAsync(Scene.Estate.Home, ordered.Status.RequestId!.Value);
+    }
+
     private async Task ReturnAsync(string deposit)
     {
         var order = new PaymentOrder
@@ -185,13 +214,7 @@ public sealed class ReviewedDepositTests : SimulatedDeskTests
             Amount = PaymentOrder.All,
             Unlisted = true,
         };
-        await InsistAsync("the order", async () =>
-        {
-            var payer = (await Business.Reviews.FindAsync(deposit)).Payer!;
-            var ordered = await new OrderVerifier(Desk.Grid, Desk.Verifier).SendAsync(payer, order, VaultSite.Cancellation).OrSetback();
-            await Scene.Estate.Admins.ApproveAsync(Scene.Estate.Home, ordered.Status.RequestId!.Value);
-        });
-
+        await InsistAsync("the order", async () => await OrderAndApproveAsync((await Business.Reviews.FindAsync(deposit)).Payer!, order));
         await UntilAsync("alerted", "2", DepositStates.Returned);
         Assert.InRange(Chain.Coin.BalanceOf(order.To), 1.99m, 2);
         await DemandKeptAsync(0);
@@ -240,7 +263,7 @@ public sealed class ReviewedDepositTests : SimulatedDeskTests
             {
                 Id = "most",
                 To = Ledger.StrangerAddress(902),
-                Amount = $"{(int)Coins(balance.Amount) - 1}",
+                Amount = (Coins(balance.Amount) - 0.1m).ToString(CultureInfo.InvariantCulture),
                 Unlisted = true,
             };
             var refusal = (await Wallet.PreviewAsync(Desk.Hot.Name, most, VaultSite.Cancellation)).Refusal;

@@ -112,6 +112,25 @@ public sealed class StuckPaymentTests : PayingDeskTests
     }
 
     [Fact]
+    public async Task Fee_that_only_new_approvals_could_raise_is_left_to_people_and_the_alarm_tells_them()
+    {
+        await OpenPayingDeskAsync(FirstDay);
+        var order = OrderOf("stuck", "1") with { RaiseFees = true };
+        await ApproveAsync((await new OrderVerifier(Desk.Grid, Desk.Verifier).SendAsync(Hot, order, Cancellation).OrSetback()).Status);
+        await World.SleepAsync(1);
+        await ChangeFeesAsync(12);
+        await Scene.Key.ChangePolicyAsync(Desk.Estate.Home);
+        Assert.Equal(Sent, (await GetAsync("stuck")).State);
+
+        await ChangeFeesAsync(3);
+        await PayByOwnCallAsync("behind");
+        await World.SleepAsync(90);
+
+        Assert.Single((await GetAsync("stuck")).Transactions);
+        Assert.Contains("run 'vaultgrid wallet speed-up hot stuck", await AlarmAsync(), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Own_call_covers_a_speed_up_and_a_cancellation_that_no_permit_allows()
     {
         await OpenPayingDeskAsync(FirstDay);

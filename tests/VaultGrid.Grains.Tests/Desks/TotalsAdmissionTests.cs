@@ -59,6 +59,25 @@ public sealed class TotalsAdmissionTests : PayingDeskTests
     }
 
     [Fact]
+    public async Task New_holder_that_missed_the_counts_takes_them_over_before_any_payment_needs_it()
+    {
+        await OpenPayingDeskAsync("evm+ecdsa+spare-node+total+slow-polls");
+        await PayByOwnCallAsync("before");
+        var holders = Desk.Estate.Enclaves.Skip(1).ToList();
+        var silence = new Refusal(RefusalCode.EnclaveDetached, "no answer");
+        Desk.Estate.Troubles[Part.Grid].IsSet = true;
+
+        holders[0].Intercept = (kind, answer) => kind == EnclaveCallKind.Count ? silence : answer;
+        await ((SharedKey)Scene.Key).ReshareAsync(Desk.Estate.Home, [.. holders.Select(holder => holder.Node)]);
+        holders[0].Intercept = null;
+        await World.SleepAsync(20);
+        holders[0].Kill();
+
+        await InsistAsync("the payment", () => PayByOwnCallAsync("after"));
+        await UntilAsync("after", Final);
+    }
+
+    [Fact]
     public async Task Order_that_is_refused_after_its_admission_keeps_no_room()
     {
         await OpenPayingDeskAsync("evm+total+slow-polls");
