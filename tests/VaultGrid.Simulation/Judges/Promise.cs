@@ -85,6 +85,9 @@ internal enum Promise
     /// <summary>A Bitcoin account shows what the blocks give it, whatever has passed a pool.</summary>
     BalanceIsTrue,
 
+    /// <summary>A database that has lost orders raises its alarm, and no other does.</summary>
+    DatabaseAlarmIsTrue,
+
     /// <summary>Accounts, ledgers and watchers report nothing that <c>doctor</c> would complain of.</summary>
     WalletIsHealthy,
     CallsEnd,

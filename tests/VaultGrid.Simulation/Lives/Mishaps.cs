@@ -168,7 +168,7 @@ internal sealed class Mishaps(Estate estate)
         return site.RestartAsync(() =>
         {
             World.Trace.Tell($"{site.Name} starts with an empty database");
-            estate.HasForgotten = true;
+            estate.OnForgetting(site, copied: null);
             estate.Troubles.OnDatabaseLost();
             site.Database.Wipe();
         });
@@ -184,7 +184,7 @@ internal sealed class Mishaps(Estate estate)
     private void GoBack((Site Site, string Folder, TimeSpan Taken) copy, string how)
     {
         World.Trace.Tell($"the database of {copy.Site.Name} goes back to {Trace.Format(copy.Taken)}, {how}");
-        estate.HasForgotten = true;
+        estate.OnForgetting(copy.Site, copy.Taken);
         copy.Site.Database.GoBackTo(copy.Folder);
     }
 }

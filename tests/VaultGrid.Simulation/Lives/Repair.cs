@@ -74,6 +74,7 @@ internal sealed class Repair(Scene scene, Task work)
         await UntilAsync(Promise.BooksAreTrue, () => Task.Run(business.Judge.DemandBooked));
         await UntilAsync(Promise.HeldFundsStay, business.DepositJudge.DemandFrozenKeptAsync);
         await UntilAsync(Promise.BalanceIsTrue, () => CoinJudge.DemandBalancesAsync(business.Desk));
+        await UntilAsync(Promise.DatabaseAlarmIsTrue, business.DatabaseAlarms.DemandAsync);
         await UntilAsync(Promise.WalletIsHealthy, business.Operator.DemandHealthyAsync);
         business.Check();
     }

@@ -48,6 +48,7 @@ internal static class StepKinds
         new("deposit", 9, IsWholeDesk, (scene, dice) => scene.Business!.Deposits.DepositAsync(dice)) { IsInEveryLife = true },
         new("sweep", 5, IsWholeDesk, (scene, dice) => scene.Business!.Deposits.SweepAsync(dice.Of(scene.Desk.HotAccounts))),
         new("review", 12, Has(Feature.Screening), (scene, dice) => scene.Business!.Reviews.ReviewAsync(dice)) { IsInEveryLife = true },
+        new("resend", 3, Has(Feature.Webhook), (scene, _) => scene.Business!.Intake.AskForBacklogAsync()),
         new("take-held", 2, Has(Feature.Screening), PlainSigner.TakeHeldAsync),
         new("idle", 4, HasWallet, (scene, dice) => scene.IdleAsync(TimeSpan.FromHours(dice.Of(2, 9, 27, 27)))) { RunsAlone = true },
         new("lull", 1, HasWallet, Lull.PassAsync) { RunsAlone = true },

@@ -21,6 +21,9 @@ internal sealed class Estate
             site.Configure += services => JoinedSites.Attach(services, site.Relay, Sites.Select(each => each.Relay));
     }
 
+    /// <summary>The home site's database goes back to a copy of this time, or is emptied.</summary>
+    public event Action<TimeSpan?>? HomeForgets;
+
     public World World { get; }
 
     public Setup Setup { get; }
@@ -62,7 +65,14 @@ internal sealed class Estate
     public bool AwaitsSpare { get; set; }
 
     /// <summary>A database has gone back, or was lost.</summary>
-    public bool HasForgotten { get; set; }
+    public bool HasForgotten { get; private set; }
+
+    public void OnForgetting(Site site, TimeSpan? copied)
+    {
+        HasForgotten = true;
+        if (site == Home)
+            HomeForgets?.Invoke(copied);
+    }
 
     public Site SiteOf(NodeId node) => Sites.Single(site => site.Cluster == node.Cluster);
 

@@ -6,13 +6,13 @@ internal sealed class Reviews(Scene scene, Desk desk, ListedFunds listed)
     private readonly List<Decision> _decisions = [];
     private Task _deciding = Task.CompletedTask;
 
+    public Reviewer Reviewer => new(Grid, desk.Reviewer!, Site.Cluster, scene.Key.Key) { Time = World.Clock };
+
     private World World => desk.World;
 
     private Site Site => desk.Estate.Home;
 
     private IVaultGrid Grid => field ??= Site.GridFor(desk.Reviewer!.Certificate.Identity, World.Clock);
-
-    private Reviewer Reviewer => new(Grid, desk.Reviewer!, Site.Cluster, scene.Key.Key) { Time = World.Clock };
 
     /// <summary>Takes any decision that a drawn case allows, but clears no sanctioned sender.</summary>
     public async Task ReviewAsync(Dice dice)

@@ -19,6 +19,8 @@ internal sealed class Business
         Judge = new ChainJudge(scene, desk);
         DepositJudge = new DepositJudge(this);
         Progress = new ProgressJudge(this);
+        DatabaseAlarms = new DatabaseAlarmJudge(this);
+        desk.Estate.HomeForgets += DatabaseAlarms.OnGoingBack;
         Books.Cleared += Reviews.JudgeClearance;
         foreach (var chain in desk.Chains)
             chain.Sent += (payout, places) => Judge.OnSent(chain, payout, places);
@@ -52,12 +54,15 @@ internal sealed class Business
 
     public ProgressJudge Progress { get; }
 
+    public DatabaseAlarmJudge DatabaseAlarms { get; }
+
     /// <summary>The promises that hold after each step and each block.</summary>
     public void Check()
     {
         Judge.Check();
         DepositJudge.Check();
         Progress.CheckNonces();
+        DatabaseAlarms.Check();
     }
 
     /// <summary>Opens and funds the accounts, and starts the programs that run from now on.</summary>

@@ -74,6 +74,8 @@ internal sealed class EventIntake
         void Trust(WebhookStatus webhook) => _verifier = new WebhookVerifier(webhook.Secret!) { Time = _desk.World.Clock };
     }
 
+    public Task AskForBacklogAsync() => _desk.Grid.Webhooks.ResendAsync(Webhook, new(), default).OrSetback();
+
     private async Task ReadFeedAsync()
     {
         var asked = _desk.Grid.Events.ListAsync(new EventQuery { After = _cursor, Types = Types }, default);
