@@ -33,6 +33,23 @@ public sealed class DatabaseAlarmTests : PayingDeskTests
     }
 
     [Fact]
+    public async Task Alarm_says_the_time_of_the_copy_although_the_account_was_saved_before_a_majority_came_back()
+    {
+        var (kept, forgotten) = await OrderAroundCopyAsync();
+        await World.SleepAsync(60);
+        var away = Desk.Estate.Enclaves.Skip(1).ToList();
+        away.ForEach(enclave => enclave.Stop());
+        await Desk.Estate.Home.RestartAsync();
+        await Scene.Mishaps.FailOverAsync(World.Dice.For("failover"));
+        await World.SleepAsync(180);
+
+        await Desk.Estate.Home.RestartAsync();
+        away.ForEach(enclave => enclave.Start());
+
+        await DemandAlarmAsync(kept, forgotten);
+    }
+
+    [Fact]
     public async Task Restart_after_a_checkpoint_raises_no_alarm()
     {
         await OrderAroundCopyAsync();
@@ -62,6 +79,29 @@ public sealed class DatabaseAlarmTests : PayingDeskTests
 
         var freed = await Desk.Grid.Events.ListAsync(new() { Types = [EventTypes.PaymentFreed] }, Cancellation).OrSetback();
         Assert.Equal("still-free", Assert.Single(freed.Items).Data.Payment!.Id);
+    }
+
+    [Fact]
+    public async Task Replay_announces_more_than_a_page_of_freed_ids_once_each_and_the_account_pays_on()
+    {
+        await OpenPayingDeskAsync("evm+each+slow-polls");
+        await Scene.Mishaps.CopyAsync();
+        var ids = Enumerable.Range(0, LogEntryTree.PageLength + 1).Select(number => $"refused-{number}").ToList();
+        await Task.WhenAll(ids.Chunk(32).Select(RefuseAsync));
+
+        await Scene.Mishaps.FailOverAsync(World.Dice.For("failover"));
+        await InsistAsync("a payment", () => PayByOwnCallAsync("later"));
+        await World.SleepAsync(20);
+
+        var query = new EventQuery { Types = [EventTypes.PaymentFreed], Limit = PageQuery.LimitMax };
+        var freed = await Desk.Grid.Events.ListAsync(query, Cancellation).OrSetback();
+        Assert.Equivalent(ids, freed.Items.Select(news => news.Data.Payment!.Id), strict: true);
+
+        async Task RefuseAsync(string[] own)
+        {
+            foreach (var id in own)
+                Assert.StartsWith("policy.rules", await PayByOwnCallAsync(id, "2").WhyNot(), StringComparison.Ordinal);
+        }
     }
 
     private async Task<(PaymentStatus Kept, PaymentStatus Forgotten)> OrderAroundCopyAsync()

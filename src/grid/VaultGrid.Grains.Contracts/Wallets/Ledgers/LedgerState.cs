@@ -75,6 +75,10 @@ public sealed record LedgerState
     /// <summary>The index at which the last checkpoint was to be appended. One at another index shows that this row went back.</summary>
     [Id(17), Droppable]
     public long? AnnouncedCheckpoint { get; init; }
+
+    /// <summary>The account's event version before the changes that were stored while the ledger wasn't replayed; null for none.</summary>
+    [Id(18), Droppable]
+    public long? VersionBeforeReplay { get; init; }
 }
 
 /// <summary>Names a note.</summary>

@@ -87,9 +87,21 @@ internal sealed class LedgerBarrier(AccountState state, ILedger ledger, PayoutEn
             _ => [],
         };
 
+    // A replay can leave thousands. One append of them all would time out, and be queued again by each command.
     private async Task<Refusal?> CommitDroppedPaymentsAsync()
     {
-        var dropped = await state.FindDroppedPaymentsAsync(state.Account.Untold);
+        foreach (var page in state.Account.Untold.Chunk(LogEntryTree.PageLength))
+        {
+            if (await CommitPageAsync(page) is { } refusal)
+                return refusal;
+        }
+
+        return null;
+    }
+
+    private async Task<Refusal?> CommitPageAsync(UntoldDrop[] page)
+    {
+        var dropped = await state.FindDroppedPaymentsAsync(page);
         var dropEntries = new List<WalletNote>();
         foreach (var payment in dropped)
             dropEntries.Add(await entries.OfAsync([payment]));

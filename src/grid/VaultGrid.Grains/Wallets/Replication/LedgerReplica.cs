@@ -16,8 +16,8 @@ internal sealed class LedgerReplica(LedgerState stored)
     /// <summary>The part of the replica that is stored in the account's database row.</summary>
     public LedgerState State { get; private set; } = stored;
 
-    /// <summary>When the account's database row had last been written, as it was loaded; null for never.</summary>
-    public DateTimeOffset? RowWritten { get; init; }
+    /// <summary>The account's event version as it was loaded: the time of its last change in milliseconds, or 0 for none.</summary>
+    public long LoadedVersion { get; init; }
 
     /// <summary>Raft's currentTerm: the highest term that any leader is known to have claimed. Never falls.</summary>
     public long CurrentTerm => State.Term;
@@ -155,12 +155,20 @@ internal sealed class LedgerReplica(LedgerState stored)
     /// <summary>Marks the database as behind the ledger, which blocks the account's payments until <see cref="FinishReplay"/>.</summary>
     public void MarkDatabaseBehind() => State = State with { IsBehind = true };
 
+    /// <summary>Call before each transaction. Until the replay, a change must not hide how far the database had gone back.</summary>
+    public void KeepVersionBeforeReplay()
+    {
+        if (!IsCaughtUp)
+            State = State with { VersionBeforeReplay = State.VersionBeforeReplay ?? LoadedVersion };
+    }
+
     /// <summary>Adds to the count of payments and addresses that the database had lost, which raises the account's alarm.</summary>
     public void AddRestoredRecordCount(RecoveredAccountReport restored, DateTimeOffset now)
     {
         var (name, sent, dropped, addresses) = State.Refilled?.Counts ?? new(restored.Name, 0, 0, 0);
         var counts = new RecoveredAccountReport(name, sent + restored.Sent, dropped + restored.Dropped, addresses + restored.Addresses);
-        var since = State.Refilled is { IsComplete: false } standing ? standing.Since : RowWritten;
+        var version = State.VersionBeforeReplay ?? LoadedVersion;
+        DateTimeOffset? since = version > 0 ? DateTimeOffset.FromUnixTimeMilliseconds(version) : null;
         State = State with
         {
             IsBehind = true,
@@ -192,7 +200,12 @@ internal sealed class LedgerReplica(LedgerState stored)
             Refilled = State.Refilled is { } restored ? restored with { IsComplete = true } : null,
         };
 
-    public void MarkReplayed() => HasReplayed = true;
+    public void MarkReplayed()
+    {
+        HasReplayed = true;
+        if (State.VersionBeforeReplay is not null)
+            State = State with { VersionBeforeReplay = null };
+    }
 
     /// <summary>Clears the count of restored payments and addresses, unless the replay is still running.</summary>
     public bool TryClearRestoredRecordCount()

@@ -339,6 +339,7 @@ internal sealed partial class AccountState(IWalletStore store, WalletAccount acc
     {
         if (Account.Parent is not null)
             return change;
+        Replica.KeepVersionBeforeReplay();
         Replica.TrackUnloggedPayments(change.Payments, change.Noted, _underWay.ById);
         var hasNewKey = change.Account.Key != Account.Key;
         if (hasNewKey)
@@ -382,10 +383,7 @@ internal sealed partial class AccountState(IWalletStore store, WalletAccount acc
             return;
         var stored = (await store.FindAccountAsync(Account.Name, CancellationToken.None)).StillStored();
         var payments = await store.ListUnderWayAsync(Account.Name, CancellationToken.None);
-        Replica = new LedgerReplica(stored.Ledger ?? new())
-        {
-            RowWritten = stored.EventVersion > 0 ? DateTimeOffset.FromUnixTimeMilliseconds(stored.EventVersion) : null,
-        };
+        Replica = new LedgerReplica(stored.Ledger ?? new()) { LoadedVersion = stored.EventVersion };
         _hasDatabaseGoneBack |= stored.EventVersion < Account.EventVersion && stored.Parent is null;
         if (_hasDatabaseGoneBack)
             Replica.MarkDatabaseWentBack(stored.Name, time.GetUtcNow());
