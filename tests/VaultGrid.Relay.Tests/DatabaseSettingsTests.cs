@@ -1,3 +1,4 @@
+using Npgsql;
 using VaultGrid.Model.Preflight;
 
 namespace VaultGrid.Relay.Tests;
@@ -11,7 +12,49 @@ public sealed class DatabaseSettingsTests
     [InlineData("Host=db;maxpoolsize=50", 50)]
     [InlineData("Host=db;Minimum Pool Size=20", 20)]
     public void A_pool_is_small_unless_the_operator_sized_it(string connection, int size) =>
-        Assert.Equal(size, DatabaseConnection.WithDefaults(connection, DatabaseConnection.SiloPool).MaxPoolSize);
+        Assert.Equal(size, DatabaseConnection.ForSilo(connection).MaxPoolSize);
+
+    [Theory]
+    [InlineData("postgres://db", "Host=db")]
+    [InlineData("postgresql://me:p%2Fw+;@d@db:6543/my%20grid\n", "Host=db:6543;Username=me;Password='p/w+;@d';Database=my grid")]
+    [InlineData("postgres://me@[::1]:1,b/grid?target_session_attrs=any", "Host=[::1]:1,b;Username=me;Database=grid")]
+    [InlineData("postgres:///grid?host=%2Frun%2Fpg&user=me&pgbouncer=true", "Host=/run/pg;Username=me;Database=grid")]
+    [InlineData("postgres://db?sslmode=verify-full&channel_binding=require", "Host=db;SSL Mode=VerifyFull;Channel Binding=Require")]
+    [InlineData("postgres://db?sslmode=require&sslrootcert=/ca.pem", "Host=db;SSL Mode=VerifyCA;Root Certificate=/ca.pem")]
+    [InlineData("postgres://db?sslrootcert=system", "Host=db;SSL Mode=VerifyFull")]
+    [InlineData("postgres://db/?options=-c%20search_path%3Dvg&connect_timeout=7", "Host=db;Options='-c search_path=vg';Timeout=7")]
+    public void A_url_means_what_libpq_makes_of_it(string url, string connection)
+    {
+        Assert.Equal(Sorted(connection), Sorted(url));
+
+        static string[] Sorted(string text) =>
+            [.. DatabaseConnection.ForSilo(text).ConnectionString.Split(';').Order(StringComparer.Ordinal)];
+    }
+
+    [Theory]
+    [InlineData("postgres://me:hunter/2@db/grid")]
+    [InlineData("postgres://me:2/hunter@db/grid")]
+    [InlineData("postgres://me:hunter@db/grid?hunter=2")]
+    [InlineData("postgres://me:hunter@/grid")]
+    [InlineData("mysql://me:hunter@db/grid")]
+    public void A_wrong_url_is_refused_without_its_text(string url)
+    {
+        var fault = SettingsBinder.ConnectionFault("Connection", url);
+
+        Assert.StartsWith("Connection is a URL that can't be read", fault, StringComparison.Ordinal);
+        Assert.DoesNotContain("hunter", fault, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("pooler.example", SslMode.Prefer, PreflightStatus.Warning)]
+    [InlineData("pooler.example", SslMode.VerifyFull, PreflightStatus.Ok)]
+    [InlineData("127.0.0.1", SslMode.Disable, PreflightStatus.Ok)]
+    public void Behind_a_pooler_the_link_to_the_pooler_is_judged(string host, SslMode ssl, PreflightStatus status)
+    {
+        var facts = new DatabaseFacts { Version = 15, IsLocal = true };
+
+        Assert.Equal(status, facts.BehindPooler(host, ssl).Server().Status);
+    }
 
     [Theory]
     [InlineData(13, true, PreflightStatus.Failed)]

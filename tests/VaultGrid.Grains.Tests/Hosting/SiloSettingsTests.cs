@@ -35,7 +35,7 @@ public sealed class SiloSettingsTests : IDisposable
     [Theory]
     [InlineData($"\"Storage\": \"Host=db;Password={Secret}\"", "VaultGrid:Storage:Kind must be chosen")]
     [InlineData($"\"Storage\": {{ \"Kind\": \"Host=db;Password={Secret}\" }}", "sqlite or postgres is expected")]
-    [InlineData($"\"Storage\": {{ \"Kind\": \"postgres\", \"Connection\": \"postgres://u:{Secret}@db/v?sslmode=require\" }}", "is a URL")]
+    [InlineData($"\"Storage\": {{ \"Kind\": \"postgres\", \"Connection\": \"postgres://u:{Secret}@db/v?sslmode=always\" }}", "is a URL")]
     [InlineData($"\"Storage\": {{ \"Kind\": \"postgres\", \"Connection\": \"Password=a;{Secret}=b\" }}", "a keyword or value")]
     [InlineData($"{Storage}, \"Telemetry\": {{ \"Otlp\": {Url} }}", "VaultGrid:Telemetry:Otlp is an object with Endpoint")]
     [InlineData(

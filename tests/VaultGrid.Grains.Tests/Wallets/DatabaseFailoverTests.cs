@@ -4,7 +4,7 @@ using VaultGrid.Testing.Postgres;
 
 namespace VaultGrid.Grains.Tests.Wallets;
 
-/// <summary>Real processes on the recommended set-up. Nobody stops the silo, and nobody runs a repair.</summary>
+/// <summary>Real processes on the recommended set-up, behind PgBouncer. Nobody stops the silo, and nobody runs a repair.</summary>
 [Slow]
 public sealed class DatabaseFailoverTests
 {
@@ -13,12 +13,14 @@ public sealed class DatabaseFailoverTests
     [Fact]
     public async Task Every_payee_has_its_amount_once_after_a_lagging_replica_is_promoted_under_callers_that_retry()
     {
-        Assert.SkipWhen(PostgresServer.Programs is null, "PostgreSQL is not installed (eng/setup test)");
+        Assert.SkipWhen(PostgresServer.Programs is null || !PgBouncer.IsInstalled, "PostgreSQL or PgBouncer is missing (eng/setup test)");
         using var patience = CancellationTokenSource.CreateLinkedTokenSource(VaultSite.Cancellation);
         patience.CancelAfter(TimeSpan.FromMinutes(10));
         var token = patience.Token;
         await using var primary = await PostgresServer.StartAsync();
-        var options = new LocalGridOptions { Database = await primary.CreateDatabaseAsync("grid"), OneCallerForMany = true };
+        await primary.CreateDatabaseAsync("grid");
+        await using var pooler = await PgBouncer.StartAsync(primary);
+        var options = new LocalGridOptions { Database = pooler.UrlOf("grid"), OneCallerForMany = true };
         await using var replica = await primary.StartReplicaAsync();
         await using var grid = await PayingGrid.BringUpAsync(options, token);
         var client = grid.Local.Client;

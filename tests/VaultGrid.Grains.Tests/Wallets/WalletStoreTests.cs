@@ -18,14 +18,14 @@ public sealed class WalletStoreTests
     public async Task In_PostgreSQL_the_first_writer_wins()
     {
         await using var source = await SharedPostgres.OpenDatabaseAsync();
-        await AssertFirstWriterWinsAsync(new PostgresTables(source, prepares: true));
+        await AssertFirstWriterWinsAsync(new PostgresTables(source, prepares: () => true));
     }
 
     [Fact]
     public async Task In_PostgreSQL_one_of_many_rivals_stores_its_rows_and_its_events_in_order()
     {
         await using var source = await SharedPostgres.OpenDatabaseAsync();
-        var tables = new PostgresTables(source, prepares: true);
+        var tables = new PostgresTables(source, prepares: () => true);
         var store = new WalletStore(tables, new GridStateSerializer(GrainAssemblies.All));
         await store.AddAsync(Account("one"), "chain 0xa 1");
         string[] types = ["payment.signed", "payment.cleared", "payment.sent"];
@@ -50,7 +50,7 @@ public sealed class WalletStoreTests
     public async Task In_PostgreSQL_a_commit_that_fails_after_its_statement_is_not_taken_for_stored()
     {
         await using var source = await SharedPostgres.OpenDatabaseAsync();
-        var tables = new PostgresTables(source, prepares: true);
+        var tables = new PostgresTables(source, prepares: () => true);
         var store = new WalletStore(tables, new GridStateSerializer(GrainAssemblies.All));
         await store.AddAsync(Account("one"), "chain 0xa 1");
         await tables.WriteAsync([new("ALTER TABLE wallet_payment ADD UNIQUE (state) DEFERRABLE INITIALLY DEFERRED")], Cancellation);
@@ -79,7 +79,7 @@ public sealed class WalletStoreTests
     {
         await using var source = await SharedPostgres.OpenDatabaseAsync();
         var script = Directory.GetFiles(Repository.PathOf("silo-config", "postgres"), "0014_*.sql").Single();
-        await AssertStatesAreFilledAsync(new PostgresTables(source, prepares: true), script);
+        await AssertStatesAreFilledAsync(new PostgresTables(source, prepares: () => true), script);
     }
 
     [Fact]

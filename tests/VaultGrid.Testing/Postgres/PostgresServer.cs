@@ -26,6 +26,9 @@ public sealed class PostgresServer : IAsyncDisposable
                 .MaxBy(bin => bin, StringComparer.Ordinal)
             : null;
 
+    /// <summary>The directory of its socket.</summary>
+    public string Host => _directory.FullName;
+
     /// <summary>Makes and starts a server.</summary>
     /// <param name="safe">False gives up durability for speed: for tests that don't crash it.</param>
     /// <exception cref="InvalidOperationException">A PostgreSQL program failed; its output is in the message.</exception>
@@ -101,8 +104,23 @@ public sealed class PostgresServer : IAsyncDisposable
     {
         await primary.CrashAsync();
         await QueryAsync("SELECT pg_promote()");
-        File.Delete(primary.Socket);
-        File.CreateSymbolicLink(primary.Socket, Socket);
+        TakeAddressOf(primary);
+    }
+
+    /// <summary>A planned switchover: this replica is promoted, and the primary comes back at its own address as a standby.</summary>
+    public async Task SwitchOverAsync(PostgresServer primary)
+    {
+        await primary.EndAsync("-INT");
+        await QueryAsync("SELECT pg_promote()");
+        await RunAsync("touch", [Path.Combine(primary.Data, "standby.signal")], unprivileged: true);
+        await primary.StartAgainAsync();
+    }
+
+    /// <summary>New connections to the other server come here, as when a DNS record changes. Its open ones stay.</summary>
+    public void TakeAddressOf(PostgresServer other)
+    {
+        File.Delete(other.Socket);
+        File.CreateSymbolicLink(other.Socket, Socket);
     }
 
     /// <summary>Makes an empty database and gives the connection string to it.</summary>
@@ -111,6 +129,10 @@ public sealed class PostgresServer : IAsyncDisposable
         await RunAsync(Program("createdb"), ["-h", _directory.FullName, "-U", Owner, name]);
         return $"Host={_directory.FullName};Username={Owner};Database={name};Maximum Pool Size=40";
     }
+
+    /// <summary>Runs commands of psql, and gives their output.</summary>
+    public Task<string> QueryAsync(params string[] commands) =>
+        RunAsync(Program("psql"), ["-h", _directory.FullName, "-U", Owner, "-XqAt", .. commands.Select(sql => $"--command={sql}")]);
 
     public async ValueTask DisposeAsync()
     {
@@ -124,7 +146,7 @@ public sealed class PostgresServer : IAsyncDisposable
 
     private string Socket => Path.Combine(_directory.FullName, ".s.PGSQL.5432");
 
-    private static async Task<DirectoryInfo> MakeDirectoryAsync()
+    internal static async Task<DirectoryInfo> MakeDirectoryAsync()
     {
         var directory = Directory.CreateTempSubdirectory("vg-pg-");
         await RunAsync("chmod", ["700", directory.FullName]);
@@ -132,9 +154,6 @@ public sealed class PostgresServer : IAsyncDisposable
             await RunAsync("chown", [Owner, directory.FullName]);
         return directory;
     }
-
-    private Task<string> QueryAsync(params string[] commands) =>
-        RunAsync(Program("psql"), ["-h", _directory.FullName, "-U", Owner, "-XqAt", .. commands.Select(sql => $"--command={sql}")]);
 
     private async Task EndAsync(string signal)
     {
@@ -161,7 +180,7 @@ public sealed class PostgresServer : IAsyncDisposable
         return (await output).Trim();
     }
 
-    private static Process Start(string program, string[] arguments, bool unprivileged)
+    internal static Process Start(string program, string[] arguments, bool unprivileged)
     {
         var start = new ProcessStartInfo
         {

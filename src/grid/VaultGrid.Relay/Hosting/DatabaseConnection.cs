@@ -3,23 +3,32 @@ using Npgsql;
 
 namespace VaultGrid.Relay;
 
-/// <summary>The defaults that silos and relays give to a PostgreSQL connection string.</summary>
+/// <summary>Reads the PostgreSQL connection string or URL of a silo or relay, and fills in what the operator has left out.</summary>
 public static class DatabaseConnection
 {
-    /// <summary>A silo's pool. Nine silos and three relays fit the 97 connections of a PostgreSQL with default settings.</summary>
-    public const int SiloPool = 10;
+    // Nine silos and three relays fit the 97 connections of a PostgreSQL with default settings. Npgsql's own default, 100, would fill it.
+    private const int SiloPool = 10;
+    private const int RelayPool = 2;
 
-    /// <summary>A relay's pool. It only reads the list of silos.</summary>
-    public const int RelayPool = 2;
+    /// <summary>The settings of a silo, which takes the writable one of several hosts.</summary>
+    public static NpgsqlConnectionStringBuilder ForSilo(string connection) => WithDefaults(connection, SiloPool, "read-write");
 
-    /// <summary>Fills in what the operator has left out.</summary>
-    /// <param name="connection">The connection string as configured.</param>
-    /// <param name="pool">The pool's size if the string names none; Npgsql's own default, 100, would fill the server.</param>
-    public static NpgsqlConnectionStringBuilder WithDefaults(string connection, int pool)
+    /// <summary>The settings of a relay. It only reads the list of silos, for which a standby will do.</summary>
+    public static NpgsqlConnectionStringBuilder ForRelay(string connection) => WithDefaults(connection, RelayPool, "prefer-primary");
+
+    internal static NpgsqlConnectionStringBuilder Parse(string connection) =>
+        DatabaseUrl.IsUrl(connection) ? DatabaseUrl.Parse(connection) : new(connection);
+
+    private static NpgsqlConnectionStringBuilder WithDefaults(string connection, int pool, string wantedHost)
     {
-        var settings = new NpgsqlConnectionStringBuilder(connection);
+        var settings = Parse(connection);
         if (!settings.ShouldSerialize("Maximum Pool Size"))
             settings.MaxPoolSize = Math.Max(pool, settings.MinPoolSize);
+        if (settings.Host?.Contains(',', StringComparison.Ordinal) is true)
+            settings.TargetSessionAttributes ??= wantedHost;
+
+        // Nothing is left behind in a session, and to reset it would cost a statement each time and all its plans.
+        settings.NoResetOnClose = true;
 
         // Npgsql prefers Kerberos, and .NET prints an error when it looks for that library in vain.
         if (!settings.ShouldSerialize("GSS Encryption Mode") && !NativeLibrary.TryLoad("libgssapi_krb5.so.2", out _))

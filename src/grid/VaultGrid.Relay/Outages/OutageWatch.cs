@@ -4,7 +4,7 @@ namespace VaultGrid.Relay;
 /// Decides whether failures of the database are an outage, by connecting to it. If that succeeds, each failure has a cause of its own and
 /// is logged in full. If not, one line stands for all failures until the database is back.
 /// </summary>
-/// <param name="connect">Opens and closes a connection; throws where it can't.</param>
+/// <param name="connect">Opens and closes a connection; throws where it can't, or the server is of no use.</param>
 /// <param name="logger">Gets the two lines.</param>
 /// <param name="time">Paces the tries during an outage.</param>
 internal sealed partial class OutageWatch(Func<CancellationToken, Task> connect, ILogger<OutageWatch> logger, TimeProvider time)

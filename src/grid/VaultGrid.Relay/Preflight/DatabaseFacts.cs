@@ -1,3 +1,5 @@
+using System.Net;
+using Npgsql;
 using VaultGrid.Model.Preflight;
 
 namespace VaultGrid.Relay;
@@ -20,6 +22,11 @@ internal sealed record DatabaseFacts
     /// <summary>True over loopback or a Unix socket.</summary>
     public bool IsLocal { get; init; }
 
+    public bool IsBehindPooler { get; private init; }
+
+    /// <summary>Why the server takes no writes; null if it does.</summary>
+    public string? WriteFault { get; init; }
+
     public bool MayCreate { get; init; }
 
     /// <summary>Null until a silo has created the tables.</summary>
@@ -36,19 +43,30 @@ internal sealed record DatabaseFacts
     /// <summary>Positive if this host's clock is ahead of the server's.</summary>
     public TimeSpan ClockOffset { get; init; }
 
+    /// <summary>The server knows only its link to the pooler, so the link to be judged is taken from the settings.</summary>
+    public DatabaseFacts BehindPooler(string host, SslMode ssl) =>
+        this with
+        {
+            IsBehindPooler = true,
+            IsEncrypted = ssl >= SslMode.Require,
+            IsLocal = host is ['/', ..] or "localhost" || (IPAddress.TryParse(host, out var address) && IPAddress.IsLoopback(address)),
+        };
+
     public PreflightCheck Server()
     {
         const string Name = "database";
         if (Version < OldestVersion)
             return PreflightCheck.Failed(Name, $"this is PostgreSQL {Version}; {OldestVersion} or newer is needed");
         return IsEncrypted || IsLocal
-            ? PreflightCheck.Ok(Name, $"PostgreSQL {Version}, as {Role}")
+            ? PreflightCheck.Ok(Name, $"PostgreSQL {Version}{(IsBehindPooler ? " behind a pooler" : "")}, as {Role}")
             : PreflightCheck.Warning(Name, "the connection is not encrypted: set SSL Mode=VerifyFull");
     }
 
     public PreflightCheck SiloRights(string? relayRole)
     {
         const string Name = "rights";
+        if (WriteFault is not null)
+            return PreflightCheck.Failed(Name, WriteFault);
         if (!MayCreate)
             return PreflightCheck.Failed(Name, $"{Role} may not create tables: make it the database's owner");
         return relayRole is null || HasRelayRole

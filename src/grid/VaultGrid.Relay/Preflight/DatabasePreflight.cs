@@ -14,22 +14,11 @@ public static class DatabasePreflight
         string connection,
         string? relayRole,
         CancellationToken cancellationToken
-    ) =>
-        CheckAsync(
-            DatabaseConnection.WithDefaults(connection, DatabaseConnection.SiloPool),
-            relayRole,
-            facts => facts.SiloRights(relayRole),
-            cancellationToken
-        );
+    ) => CheckAsync(DatabaseConnection.ForSilo(connection), relayRole, facts => facts.SiloRights(relayRole), cancellationToken);
 
     /// <summary>Checks the database for a relay, which reads the list of silos.</summary>
     internal static Task<IReadOnlyList<PreflightCheck>> ForRelayAsync(string connection, CancellationToken cancellationToken) =>
-        CheckAsync(
-            DatabaseConnection.WithDefaults(connection, DatabaseConnection.RelayPool),
-            relayRole: null,
-            facts => facts.RelayRights(),
-            cancellationToken
-        );
+        CheckAsync(DatabaseConnection.ForRelay(connection), relayRole: null, facts => facts.RelayRights(), cancellationToken);
 
     private static async Task<IReadOnlyList<PreflightCheck>> CheckAsync(
         NpgsqlConnectionStringBuilder settings,
@@ -42,7 +31,10 @@ public static class DatabasePreflight
         {
             await using var source = NpgsqlDataSource.Create(settings);
             await using var connection = await source.OpenConnectionAsync(cancellationToken);
-            var facts = await ReadAsync(connection, relayRole, cancellationToken);
+            var probe = await DatabaseProbe.OfAsync(connection, cancellationToken);
+            var facts = await ReadAsync(connection, relayRole, cancellationToken) with { WriteFault = probe.Fault };
+            if (probe.IsBehindPooler)
+                facts = facts.BehindPooler(connection.Host!, settings.SslMode);
             return [facts.Server(), rights(facts), facts.Pool(settings.MaxPoolSize), facts.Clock()];
         }
         catch (Exception failure) when (failure is NpgsqlException or IOException or UnauthorizedAccessException or ArgumentException)

@@ -28,7 +28,7 @@ internal static class GridBehind
         if (SettingsBinder.ConnectionFault($"{RelayOptions.Section}:Membership:Connection", membership.Connection) is { } fault)
             throw new RelayStartException(fault);
 
-        var connection = DatabaseConnection.WithDefaults(membership.Connection, DatabaseConnection.RelayPool).ConnectionString;
+        var connection = DatabaseConnection.ForRelay(membership.Connection).ConnectionString;
         builder.Services.AddDatabaseOutageLog(connection);
         var before = builder.Services.Count;
         builder.UseOrleansClient(client =>

@@ -1,15 +1,22 @@
 using VaultGrid.Grains;
 using VaultGrid.Grains.Clusters.Synchronisation;
 using VaultGrid.Silo.Hosting;
+using VaultGrid.Silo.Storage.Postgres;
 
 namespace VaultGrid.Silo.Health;
 
 /// <summary>
-/// Whether this silo serves a request now: the grid has heard of its enclaves, relays had the time to find it, and every enclave of it
-/// answers through the grid, is neither held nor an empty replacement of a member, and is known to its cluster as one that answers. Whoever
-/// restarts silos one after the other goes on by this.
+/// Whether this silo serves a request now: the database takes writes, the grid has heard of its enclaves, relays had the time to find it,
+/// and every enclave of it answers through the grid, is neither held nor an empty replacement of a member, and is known to its cluster as
+/// one that answers. Whoever restarts silos one after the other goes on by this.
 /// </summary>
-internal sealed class SiloReadiness(IGrainFactory grains, MemberList memberList, SiloOptions options, TimeProvider time)
+internal sealed class SiloReadiness(
+    IGrainFactory grains,
+    MemberList memberList,
+    SiloOptions options,
+    TimeProvider time,
+    PostgresPool? database = null
+)
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
 
@@ -32,6 +39,8 @@ internal sealed class SiloReadiness(IGrainFactory grains, MemberList memberList,
         using var either = CancellationTokenSource.CreateLinkedTokenSource(patience.Token, cancellationToken);
         try
         {
+            if (database is not null)
+                await database.CheckAsync(either.Token);
             await grains.GetGrain<IGridGrain>(IGridGrain.Key).GetNodesAsync(either.Token);
             var faults = await Task.WhenAll(_nodes.Select(node => FaultAsync(node, either.Token)));
             return faults.FirstOrDefault(fault => fault is not null);

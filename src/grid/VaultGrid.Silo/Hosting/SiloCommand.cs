@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Data.Common;
 using VaultGrid.Relay;
+using VaultGrid.Silo.Health;
 
 namespace VaultGrid.Silo.Hosting;
 
@@ -49,6 +50,7 @@ internal static class SiloCommand
         {
             NativeLibraryCheck.Run();
             await using var app = SiloHost.Build(config?.FullName, Settings(settings));
+            app.Lifetime.ApplicationStarted.Register(() => _ = ExitOnceForgottenAsync(app.Services.GetService<DatabaseWatch>()));
             await app.RunAsync(cancellationToken);
             return 0;
         }
@@ -57,6 +59,19 @@ internal static class SiloCommand
             await Console.Error.WriteLineAsync($"vaultgrid-silo: error: {sentence}");
             return 1;
         }
+    }
+
+    // At once: an orderly stop would wait for changes of the list, which this silo ignores.
+    private static async Task ExitOnceForgottenAsync(DatabaseWatch? watch)
+    {
+        if (watch is null)
+            return;
+
+        await watch.Forgotten;
+        await Console.Error.WriteLineAsync(
+            "vaultgrid-silo: error: the database's list of silos has gone back or lost this one, as after a restore: start the silo again"
+        );
+        Environment.Exit(1);
     }
 
     private static Dictionary<string, string?> Settings(string[] settings)

@@ -158,6 +158,8 @@ internal static class SiloHost
         // Hosted services start in this order and stop in the other: storage and Orleans, then the jobs, which need both.
         builder.AddGridEngine(EngineOptions(options), isTraced ? Trace : null);
         services.AddJobs<AttachmentAnnouncer>();
+        if (options.Storage.Kind == "postgres")
+            services.AddJobs<DatabaseWatch>();
         services.AddSingleton<ExpiryInstruments>().AddJobs<ExpiryWatch>();
         services.AddSingleton<ScreeningInstruments>();
         services.AddSingleton<SafetyInstruments>().AddSingleton<LimitInstruments>().AddJobs<SafetyWatch>();

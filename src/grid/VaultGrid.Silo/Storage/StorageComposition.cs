@@ -39,29 +39,31 @@ internal static class StorageComposition
 
     private static void AddPostgres(IServiceCollection services, StorageOptions storage)
     {
-        // Nothing is left behind in a session, and to reset it would cost a statement each time and all its plans.
-        var connection = DatabaseConnection.WithDefaults(storage.Connection!, DatabaseConnection.SiloPool);
-        connection.NoResetOnClose = true;
-
-        // One for the whole process, Orleans' providers too: so that Maximum Pool Size means what it says.
-        services.AddSingleton(_ => NpgsqlDataSource.Create(connection));
-        services.AddDatabaseOutageLog(connection.ConnectionString);
+        var connection = DatabaseConnection.ForSilo(storage.Connection!);
+        services.AddSingleton(_ => new PostgresPool(connection));
+        services.AddSingleton(provider => provider.GetRequiredService<PostgresPool>().Source);
+        services.AddDatabaseOutageLog(connection.ConnectionString, needsWrites: true);
         services.AddHostedService(provider => new PostgresMigrationService(Source(provider), storage.RelayRole));
         services.AddSingleton<IHistoryTables, PostgresHistoryTables>();
         services.AddSingleton<IStoredJournals, PostgresJournals>();
-        services.AddStore<ITrustCatalogue, TrustCatalogue>(provider => new PostgresTables(Source(provider)));
-        services.AddStore<EventStore, EventStore>(provider => new PostgresTables(Source(provider), prepares: true));
-        services.AddStore<WebhookStore, WebhookStore>(provider => new PostgresTables(Source(provider), prepares: true));
-        services.AddStore<DeliveryQueue, DeliveryQueue>(provider => new PostgresTables(Source(provider), prepares: true));
-        services.AddStore<IAuditStore, AuditStore>(provider => new PostgresTables(Source(provider)));
-        services.AddStore<ISweepStore, SweepStore>(provider => new PostgresTables(Source(provider), prepares: true));
-        services.AddStore<IScreeningStore, ScreeningStore>(provider => new PostgresTables(Source(provider), prepares: true));
-        services.AddStore<IWalletStore, WalletStore>(provider => new PostgresTables(Source(provider), prepares: true));
-        services.AddStore<IDepositStore, DepositStore>(provider => new PostgresTables(Source(provider), prepares: true));
-        services.AddStore<IReconciliationStore, ReconciliationStore>(provider => new PostgresTables(Source(provider)));
-        services.AddStore<IExternalTransactionStore, ExternalTransactionStore>(provider => new PostgresTables(Source(provider)));
+        services.AddStore<ITrustCatalogue, TrustCatalogue>(Unprepared);
+        services.AddStore<EventStore, EventStore>(Prepared);
+        services.AddStore<WebhookStore, WebhookStore>(Prepared);
+        services.AddStore<DeliveryQueue, DeliveryQueue>(Prepared);
+        services.AddStore<IAuditStore, AuditStore>(Unprepared);
+        services.AddStore<ISweepStore, SweepStore>(Prepared);
+        services.AddStore<IScreeningStore, ScreeningStore>(Prepared);
+        services.AddStore<IWalletStore, WalletStore>(Prepared);
+        services.AddStore<IDepositStore, DepositStore>(Prepared);
+        services.AddStore<IReconciliationStore, ReconciliationStore>(Unprepared);
+        services.AddStore<IExternalTransactionStore, ExternalTransactionStore>(Unprepared);
 
         static NpgsqlDataSource Source(IServiceProvider provider) => provider.GetRequiredService<NpgsqlDataSource>();
+
+        static ISqlTables Unprepared(IServiceProvider provider) => new PostgresTables(Source(provider));
+
+        static ISqlTables Prepared(IServiceProvider provider) =>
+            new PostgresTables(Source(provider), provider.GetRequiredService<PostgresPool>().MayPrepare);
     }
 
     private static void AddSqlite(IServiceCollection services, string directory)

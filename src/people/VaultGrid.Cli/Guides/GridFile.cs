@@ -179,7 +179,7 @@ internal static partial class GridFile
         : NamesAHost(connection) ? connection
         : throw Wrong(member, "is a connection string, such as Host=db.internal;Database=vaultgrid;Username=vaultgrid");
 
-    // A URL, or words with spaces as psql takes them, would pass as one long keyword or value. No silo can use either.
+    // A URL, or words with spaces as psql takes them, would pass as one long keyword or value. This file takes neither.
     private static bool NamesAHost(string connection)
     {
         try

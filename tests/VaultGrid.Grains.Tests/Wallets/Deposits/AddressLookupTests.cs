@@ -15,7 +15,7 @@ public sealed class AddressLookupTests
     public async Task PostgreSQL_finds_the_same_in_lists_of_any_length()
     {
         await using var source = await SharedPostgres.OpenDatabaseAsync();
-        await FindsTheSameAsync(new PostgresTables(source, prepares: true));
+        await FindsTheSameAsync(new PostgresTables(source, prepares: () => true));
     }
 
     [Fact]

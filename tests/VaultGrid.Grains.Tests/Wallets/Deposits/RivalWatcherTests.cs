@@ -15,7 +15,7 @@ public sealed class RivalWatcherTests(WalletSite site) : DepositTests(site)
     public async Task Rivals_record_each_deposit_and_each_event_once()
     {
         await using var source = await SharedPostgres.OpenDatabaseAsync();
-        var tables = new PostgresTables(source, prepares: true);
+        var tables = new PostgresTables(source, prepares: () => true);
         var store = new DepositStore(tables, new GridStateSerializer(GrainAssemblies.All));
         var chain = Site.Site.Service<WalletChains>().Find("local").Value;
         var accounts = Site.Site.Service<IWalletStore>();
@@ -67,7 +67,7 @@ public sealed class RivalWatcherTests(WalletSite site) : DepositTests(site)
     public async Task An_address_has_one_customer_and_a_customer_one_address()
     {
         await using var source = await SharedPostgres.OpenDatabaseAsync();
-        var store = new DepositStore(new PostgresTables(source, prepares: true), new GridStateSerializer(GrainAssemblies.All));
+        var store = new DepositStore(new PostgresTables(source, prepares: () => true), new GridStateSerializer(GrainAssemblies.All));
         var first = new WatchedAddress("one", "chain", "0xa", "alice", "m/1", 7);
 
         await store.AddAddressesAsync([first]);
@@ -82,7 +82,7 @@ public sealed class RivalWatcherTests(WalletSite site) : DepositTests(site)
     public async Task A_chain_without_a_profile_is_not_begun_and_one_that_is_watched_goes_on()
     {
         await using var source = await SharedPostgres.OpenDatabaseAsync();
-        var store = new DepositStore(new PostgresTables(source, prepares: true), new GridStateSerializer(GrainAssemblies.All));
+        var store = new DepositStore(new PostgresTables(source, prepares: () => true), new GridStateSerializer(GrainAssemblies.All));
         await using var node = await NodeProxy.StartAsync(Site.Chain.Url);
         node.Lie("eth_chainId", _ => "0xa411");
         var settings = Chain.ChainSettings.Evm(42001, node.Url);
@@ -107,7 +107,7 @@ public sealed class RivalWatcherTests(WalletSite site) : DepositTests(site)
     public async Task A_rescan_that_was_stored_without_an_end_ends_though_each_step_finds_a_new_block()
     {
         await using var source = await SharedPostgres.OpenDatabaseAsync();
-        var store = new DepositStore(new PostgresTables(source, prepares: true), new GridStateSerializer(GrainAssemblies.All));
+        var store = new DepositStore(new PostgresTables(source, prepares: () => true), new GridStateSerializer(GrainAssemblies.All));
         var (chain, accounts) = (Site.Site.Service<WalletChains>().Find("local").Value, Site.Site.Service<IWalletStore>());
         var tokens = new AccountTokens(chain, accounts, Site.Site.Grains);
         var watcher = new ChainWatcher(chain, store, accounts, Site.Site.Service<IReconciliationStore>(), tokens, TimeProvider.System);

@@ -33,7 +33,7 @@ public sealed class HeldBooksTests
     public async Task In_PostgreSQL_sums_follow_their_deposits()
     {
         await using var source = await SharedPostgres.OpenDatabaseAsync();
-        await AssertBooksAsync(new CountedTables(new PostgresTables(source, prepares: true)));
+        await AssertBooksAsync(new CountedTables(new PostgresTables(source, prepares: () => true)));
     }
 
     [Fact]

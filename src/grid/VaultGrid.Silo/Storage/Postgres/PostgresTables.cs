@@ -6,9 +6,9 @@ namespace VaultGrid.Silo.Storage.Postgres;
 /// <summary>Tables in PostgreSQL; <c>silo-config/postgres</c> creates them.</summary>
 /// <param name="source">The silo's connections.</param>
 /// <param name="prepares">
-/// Prepares each statement once for each connection: for a store with few statements, whose plans never vary.
+/// Whether to prepare each statement once for each connection: for a store with few statements, whose plans never vary.
 /// </param>
-internal class PostgresTables(NpgsqlDataSource source, bool prepares = false) : ISqlTables
+internal class PostgresTables(NpgsqlDataSource source, Func<bool>? prepares = null) : ISqlTables
 {
     public bool OrdersWrites => false;
 
@@ -86,7 +86,7 @@ internal class PostgresTables(NpgsqlDataSource source, bool prepares = false) : 
             batch.BatchCommands.Add(command);
         }
 
-        if (prepares)
+        if (prepares?.Invoke() is true)
             await batch.PrepareAsync(cancellationToken);
         return batch;
     }

@@ -25,19 +25,14 @@ internal sealed class TakenOverState(IServiceProvider services, NpgsqlDataSource
         if (await RunAsync(session, "SELECT to_regclass('vaultgrid_state') IS NOT NULL", cancellationToken) is not true)
             return;
 
-        // Silos that start at once wait for the one that does it.
-        await RunAsync(session, $"SELECT pg_advisory_lock({PostgresMigrations.UpgradeLock})", cancellationToken);
-        try
-        {
-            await TakeStateAsync(session, cancellationToken);
-            await TakeRemindersAsync(session, cancellationToken);
-            await RunAsync(session, "DELETE FROM vaultgrid_reminder WHERE service = @service", cancellationToken);
-            await RunAsync(session, "DELETE FROM vaultgrid_state WHERE service = @service", cancellationToken);
-        }
-        finally
-        {
-            await RunAsync(session, $"SELECT pg_advisory_unlock({PostgresMigrations.UpgradeLock})", CancellationToken.None);
-        }
+        // Silos that start at once wait for the one that does it. Behind a pooler, only a transaction can hold a lock.
+        await using var transaction = await session.BeginTransactionAsync(cancellationToken);
+        await RunAsync(session, $"SELECT pg_advisory_xact_lock({PostgresMigrations.UpgradeLock})", cancellationToken);
+        await TakeStateAsync(session, cancellationToken);
+        await TakeRemindersAsync(session, cancellationToken);
+        await RunAsync(session, "DELETE FROM vaultgrid_reminder WHERE service = @service", cancellationToken);
+        await RunAsync(session, "DELETE FROM vaultgrid_state WHERE service = @service", cancellationToken);
+        await transaction.CommitAsync(cancellationToken);
     }
 
     private async Task TakeStateAsync(NpgsqlConnection session, CancellationToken cancellationToken)

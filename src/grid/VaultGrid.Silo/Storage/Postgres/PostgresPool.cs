@@ -1,0 +1,52 @@
+using Npgsql;
+using VaultGrid.Relay;
+
+namespace VaultGrid.Silo.Storage.Postgres;
+
+/// <summary>
+/// A silo's connections, those of Orleans' providers too, so that Maximum Pool Size means what it says. It keeps only connections to a
+/// writable primary: a standby never closes them, and the silo would stay there after a switchover.
+/// </summary>
+internal sealed class PostgresPool : IDisposable
+{
+    private volatile bool _isBehindPooler;
+
+    public PostgresPool(NpgsqlConnectionStringBuilder settings) =>
+        Source = new NpgsqlDataSourceBuilder(settings.ConnectionString)
+            .UsePhysicalConnectionInitializer(
+                _ => throw new NotSupportedException("Connections are opened asynchronously."),
+                connection => AdmitAsync(connection, CancellationToken.None)
+            )
+            .Build();
+
+    public NpgsqlDataSource Source { get; }
+
+    /// <summary>False behind a pooler, whose next session wouldn't know a prepared statement. Known once a connection is open.</summary>
+    public bool MayPrepare() => !_isBehindPooler;
+
+    /// <summary>Drops all connections if their server has stopped taking writes, since its name may lead to another by now.</summary>
+    /// <exception cref="NpgsqlException">No writable primary answers.</exception>
+    public async Task CheckAsync(CancellationToken cancellationToken)
+    {
+        await using var connection = await Source.OpenConnectionAsync(cancellationToken);
+        try
+        {
+            await AdmitAsync(connection, cancellationToken);
+        }
+        catch (NpgsqlException)
+        {
+            Source.Clear();
+            throw;
+        }
+    }
+
+    public void Dispose() => Source.Dispose();
+
+    private async Task AdmitAsync(NpgsqlConnection connection, CancellationToken cancellationToken)
+    {
+        var probe = await DatabaseProbe.OfAsync(connection, cancellationToken);
+        probe.DemandWritable();
+        if (probe.IsBehindPooler)
+            _isBehindPooler = true;
+    }
+}
