@@ -39,10 +39,11 @@ internal static class LedgerRefusals
         return Quorum.CanRegainQuorum(configurations, answered) ? refusal : refusal with { Reason = ReasonKind.Other };
     }
 
+    // No advice of --accept-lacks: a node whose silo is out of reach looks like a lost one, and that option gives up what it knows.
     public static Refusal NoMajority(string account, ImmutableArray<NodeId> holders, IEnumerable<NodeId> counted) =>
         WithoutMajority(
             $"'{account}' waits for a majority of its ledger's holders, and lacks the nodes {string.Join(", ", holders.Except(counted))}: "
-                + "start them, or if their disks are lost for good, run 'vaultgrid wallet repair --accept-lacks'"
+                + "start them and their silos; docs/operate/recovery.md says what to do about disks that are lost for good"
         );
 
     public static Refusal LogFailsMacCheck(string account, NodeId node) =>
