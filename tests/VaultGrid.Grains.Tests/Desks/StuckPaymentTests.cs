@@ -131,6 +131,26 @@ public sealed class StuckPaymentTests : PayingDeskTests
     }
 
     [Fact]
+    public async Task Payment_of_which_a_failover_leaves_only_the_speed_up_is_sped_up_again()
+    {
+        await OpenPayingDeskAsync(FirstDay);
+        await Scene.Mishaps.CopyAsync();
+        var kept = await AskAsync("kept", givesWay: false);
+        await PayByOwnCallAsync("stuck");
+        await Wallet.SpeedUpAsync(Hot, "stuck", new(), Cancellation).OrSetback();
+        await ChangeFeesAsync(3);
+        await ApproveAsync(kept);
+        await UntilAsync("stuck", Sent);
+        await Scene.Mishaps.FailOverAsync(World.Dice.For("failover"));
+        await World.SleepAsync(60);
+        Assert.Single((await GetAsync("stuck")).Transactions);
+
+        var faster = await Wallet.SpeedUpAsync(Hot, "stuck", new(), Cancellation).OrSetback();
+
+        Assert.Equal(2, faster.Transactions.Count);
+    }
+
+    [Fact]
     public async Task Own_call_covers_a_speed_up_and_a_cancellation_that_no_permit_allows()
     {
         await OpenPayingDeskAsync(FirstDay);

@@ -59,7 +59,7 @@ internal sealed class ProgressJudge(Business business)
     private static bool NamesBlocker(string alarm, Withdrawal blocker) =>
         blocker.IsNamedIn(alarm)
         || (
-            blocker.Status?.Reason?.Payment is { } earlier
+            (blocker.Status?.BlockedBy?.Payment ?? blocker.Status?.Reason?.Payment) is { } earlier
             && earlier.StartsWith("gap-", StringComparison.Ordinal)
             && alarm.Contains(earlier, StringComparison.Ordinal)
         );

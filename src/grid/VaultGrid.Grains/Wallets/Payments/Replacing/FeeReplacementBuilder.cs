@@ -69,15 +69,16 @@ internal sealed class FeeReplacementBuilder(
         return terms.WithRequest(next, subject, $"{(cancels ? "cancels" : "speeds up")} payment {payment.Id} of {payment.Account}", now);
     }
 
-    // Finds the payment's newest transaction with approvals of its own. If its nonce changed after approval, extracts the original request.
-    private static PaymentVersion? LastApprovedTransaction(Payment payment) =>
-        payment.Versions.LastOrDefault(version => version is { RequestId: not null, ApprovedIn: null, Hash: not null })
-        ?? (
-            payment is { Order: not null, Versions: [{ ApprovedIn: not null } moved, ..] }
-                ? moved with
-                {
-                    Request = ReplacementDocument.Parse(moved.Request.Span).Value.Request,
-                }
-                : null
-        );
+    // Finds the payment's newest transaction with approvals of its own.
+    private static PaymentVersion? LastApprovedTransaction(Payment payment)
+    {
+        if (payment.Versions.LastOrDefault(version => version is { RequestId: not null, ApprovedIn: null, Hash: not null }) is { } approved)
+            return approved;
+        if (payment is not { Order: not null, Versions: [{ ApprovedIn: not null } first, ..] })
+            return null;
+
+        // The first one is a replacement itself if its nonce changed after approval, or if the ledger had no earlier one.
+        var original = ReplacementDocument.Parse(first.Request.Span).Value.Request;
+        return CallDocument.Is(original.Span) ? null : first with { Request = original };
+    }
 }
