@@ -16,14 +16,16 @@ public sealed class DatabaseSettingsTests
 
     [Theory]
     [InlineData("postgres://db", "Host=db")]
-    [InlineData("postgresql://me:p%2Fw+;@d@db:6543/my%20grid\n", "Host=db:6543;Username=me;Password='p/w+;@d';Database=my grid")]
+    [InlineData("postgresql://me:p%2Fw+;%40d@db:6543/my%20grid\n", "Host=db:6543;Username=me;Password='p/w+;@d';Database=my grid")]
     [InlineData("postgres://me@[::1]:1,b/grid?target_session_attrs=any", "Host=[::1]:1,b;Username=me;Database=grid")]
     [InlineData("postgres:///grid?host=%2Frun%2Fpg&user=me&pgbouncer=true", "Host=/run/pg;Username=me;Database=grid")]
     [InlineData("postgres://db?sslmode=verify-full&channel_binding=require", "Host=db;SSL Mode=VerifyFull;Channel Binding=Require")]
     [InlineData("postgres://db?sslmode=require&sslrootcert=/ca.pem", "Host=db;SSL Mode=VerifyCA;Root Certificate=/ca.pem")]
     [InlineData("postgres://db?sslrootcert=system", "Host=db;SSL Mode=VerifyFull")]
+    [InlineData("postgres://db?sslmode=verify-ca", "Host=db;SSL Mode=VerifyFull")]
+    [InlineData("postgres://me:pw@db?application_name=silo@a", "Host=db;Username=me;Password=pw;Application Name=silo@a")]
     [InlineData("postgres://db/?options=-c%20search_path%3Dvg&connect_timeout=7", "Host=db;Options='-c search_path=vg';Timeout=7")]
-    public void A_url_means_what_libpq_makes_of_it(string url, string connection)
+    public void A_url_is_read_as_by_libpq_and_verifies_no_less(string url, string connection)
     {
         Assert.Equal(Sorted(connection), Sorted(url));
 
@@ -36,6 +38,8 @@ public sealed class DatabaseSettingsTests
     [InlineData("postgres://me:2/hunter@db/grid")]
     [InlineData("postgres://me:hunter@db/grid?hunter=2")]
     [InlineData("postgres://me:hunter@/grid")]
+    [InlineData("postgres://me:2@hunter@db/grid")]
+    [InlineData("postgres://me:hunter@db?sslmode=")]
     [InlineData("mysql://me:hunter@db/grid")]
     public void A_wrong_url_is_refused_without_its_text(string url)
     {

@@ -25,7 +25,7 @@ public static class DatabaseConnection
         if (!settings.ShouldSerialize("Maximum Pool Size"))
             settings.MaxPoolSize = Math.Max(pool, settings.MinPoolSize);
         if (settings.Host?.Contains(',', StringComparison.Ordinal) is true)
-            settings.TargetSessionAttributes ??= wantedHost;
+            ChooseAmongHosts(settings, wantedHost);
 
         // Nothing is left behind in a session, and to reset it would cost a statement each time and all its plans.
         settings.NoResetOnClose = true;
@@ -34,5 +34,15 @@ public static class DatabaseConnection
         if (!settings.ShouldSerialize("GSS Encryption Mode") && !NativeLibrary.TryLoad("libgssapi_krb5.so.2", out _))
             settings.GssEncryptionMode = GssEncryptionMode.Disable;
         return settings;
+    }
+
+    // Npgsql tries the hosts in order. With its own times, a first host that has gone silent would stall calls for 15 of every 25 seconds.
+    private static void ChooseAmongHosts(NpgsqlConnectionStringBuilder settings, string wantedHost)
+    {
+        settings.TargetSessionAttributes ??= wantedHost;
+        if (!settings.ShouldSerialize("Timeout"))
+            settings.Timeout = 5;
+        if (!settings.ShouldSerialize("Host Recheck Seconds"))
+            settings.HostRecheckSeconds = 60;
     }
 }

@@ -41,7 +41,11 @@ internal static partial class DatabaseUrl
         var parts = Syntax().Match(url.Trim());
         var settings = new NpgsqlConnectionStringBuilder();
         foreach (var name in (string[])["user", "password", "host", "dbname"])
-            Set(settings, name, parts.Groups[name].Value);
+        {
+            if (parts.Groups[name].Length > 0)
+                Set(settings, name, parts.Groups[name].Value);
+        }
+
         foreach (var (name, value) in parts.Groups["name"].Captures.Zip(parts.Groups["value"].Captures))
             Set(settings, name.Value, value.Value);
 
@@ -51,17 +55,17 @@ internal static partial class DatabaseUrl
 
     private static void Set(NpgsqlConnectionStringBuilder settings, string name, string escaped)
     {
-        if (Keywords[name] is not { } keyword || escaped.Length == 0)
+        if (Keywords[name] is not { } keyword)
             return;
 
         var value = Uri.UnescapeDataString(escaped);
         settings[keyword] = name == "sslmode" ? value.Replace("-", "", StringComparison.Ordinal) : value;
     }
 
-    // With a root certificate, libpq verifies the server in the mode 'require' too.
+    // With a root certificate, libpq verifies the server in the mode 'require' too. It takes the system's only with the server's name.
     private static void VerifyAsLibpqDoes(NpgsqlConnectionStringBuilder settings)
     {
-        if (settings.RootCertificate == "system")
+        if (settings is { RootCertificate: "system" } or { RootCertificate: null, SslMode: SslMode.VerifyCA })
             (settings.RootCertificate, settings.SslMode) = (null, SslMode.VerifyFull);
         else if (settings is { RootCertificate: not null, SslMode: SslMode.Require })
             settings.SslMode = SslMode.VerifyCA;
@@ -71,7 +75,7 @@ internal static partial class DatabaseUrl
     [GeneratedRegex(
         """
             ^postgres(ql)?://
-            ( (?<user>[^:/?]*) (:(?<password>[^/]*))? @ )?
+            ( (?<user>[^:/?@]*) (:(?<password>[^/@]*))? @ )?
             (?<host> ( (\[[\w:.]+\] | [\w.%-]+) (:\d+)? (,|(?=[/?]|$)) )* )
             (/ (?<dbname>[^@/?]*) )?
             (\? ( (?<name>\w+) = (?<value>[^&]*) (&|$) )* )?

@@ -19,6 +19,7 @@ public static class DatabaseOutages
         {
             Pooling = false,
             Multiplexing = false,
+            HostRecheckSeconds = 0,
             Timeout = ProbeSeconds,
         }.ConnectionString;
         return services

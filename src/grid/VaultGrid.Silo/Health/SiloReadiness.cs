@@ -47,7 +47,7 @@ internal sealed class SiloReadiness(
         }
         catch (Exception exception) when (exception.MayPass() || exception is OperationCanceledException)
         {
-            return Unready("the grid does not answer");
+            return Unready(exception.IsOfDatabase() ? "the database takes no writes" : "the grid does not answer");
         }
     }
 

@@ -49,6 +49,8 @@ internal sealed class LedgerReplica(LedgerState stored)
     /// <summary>The number of the newest payment that this replica has appended a checkpoint for.</summary>
     public long LastCheckpointedPayment { get; set; }
 
+    private long VersionBeforeReplay => State.VersionBeforeReplay ?? LoadedVersion;
+
     public void BeginElection(long term)
     {
         AssertInvariant(term > CurrentTerm, "I1: an election must raise the term");
@@ -159,7 +161,7 @@ internal sealed class LedgerReplica(LedgerState stored)
     public void KeepVersionBeforeReplay()
     {
         if (!IsCaughtUp)
-            State = State with { VersionBeforeReplay = State.VersionBeforeReplay ?? LoadedVersion };
+            State = State with { VersionBeforeReplay = VersionBeforeReplay };
     }
 
     /// <summary>Adds to the count of payments and addresses that the database had lost, which raises the account's alarm.</summary>
@@ -167,8 +169,7 @@ internal sealed class LedgerReplica(LedgerState stored)
     {
         var (name, sent, dropped, addresses) = State.Refilled?.Counts ?? new(restored.Name, 0, 0, 0);
         var counts = new RecoveredAccountReport(name, sent + restored.Sent, dropped + restored.Dropped, addresses + restored.Addresses);
-        var version = State.VersionBeforeReplay ?? LoadedVersion;
-        DateTimeOffset? since = version > 0 ? DateTimeOffset.FromUnixTimeMilliseconds(version) : null;
+        DateTimeOffset? since = VersionBeforeReplay > 0 ? DateTimeOffset.FromUnixTimeMilliseconds(VersionBeforeReplay) : null;
         State = State with
         {
             IsBehind = true,

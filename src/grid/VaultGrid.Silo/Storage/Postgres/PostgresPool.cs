@@ -24,18 +24,20 @@ internal sealed class PostgresPool : IDisposable
     /// <summary>False behind a pooler, whose next session wouldn't know a prepared statement. Known once a connection is open.</summary>
     public bool MayPrepare() => !_isBehindPooler;
 
-    /// <summary>Drops all connections if their server has stopped taking writes, since its name may lead to another by now.</summary>
+    /// <summary>If the server takes no writes, forgets all connections and the hosts' roles, since another may be the primary.</summary>
     /// <exception cref="NpgsqlException">No writable primary answers.</exception>
     public async Task CheckAsync(CancellationToken cancellationToken)
     {
-        await using var connection = await Source.OpenConnectionAsync(cancellationToken);
         try
         {
+            await using var connection = await Source.OpenConnectionAsync(cancellationToken);
             await AdmitAsync(connection, cancellationToken);
         }
-        catch (NpgsqlException)
+        // A time-out may mean only that all connections are busy.
+        catch (NpgsqlException fault) when (fault.InnerException is not TimeoutException)
         {
             Source.Clear();
+            (Source as NpgsqlMultiHostDataSource)?.ClearDatabaseStates();
             throw;
         }
     }

@@ -78,7 +78,9 @@ internal sealed class FeeReplacementBuilder(
             return null;
 
         // The first one is a replacement itself if its nonce changed after approval, or if the ledger had no earlier one.
-        var original = ReplacementDocument.Parse(first.Request.Span).Value.Request;
-        return CallDocument.Is(original.Span) ? null : first with { Request = original };
+        var original = ReplacementDocument.Parse(first.Request.Span).Value;
+        if (CallDocument.Is(original.Request.Span))
+            return null;
+        return first with { Request = original.Request, Transaction = original.Approved.IsEmpty ? first.Transaction : original.Approved };
     }
 }
