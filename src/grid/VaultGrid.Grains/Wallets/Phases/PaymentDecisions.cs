@@ -88,7 +88,9 @@ internal static class PaymentDecisions
     {
         if (payment.Phase() is not (PaymentPhase.AwaitsNode or PaymentPhase.Sent) || payment.Versions[^1].Hash != replaced)
             return payment;
-        var (waits, reason) = SignerWait(callerSigns: next.RequestId is null);
+        var (waits, reason) = next.ApprovedIn is null
+            ? SignerWait(callerSigns: next.RequestId is null)
+            : ("is being signed", ReasonKind.InProgress);
         return payment with { Versions = payment.Versions.Add(next), Detail = $"its replacement {waits}", Reason = reason };
     }
 
