@@ -59,6 +59,24 @@ public sealed class TotalsAdmissionTests : PayingDeskTests
     }
 
     [Fact]
+    public async Task Approved_payment_gets_no_nonce_for_room_that_only_other_nodes_than_its_keeper_have()
+    {
+        await OpenPayingDeskAsync("evm+cluster-key+four-holders+quorum-total+slow-polls");
+        Desk.Estate.Enclaves[0].Kill();
+        Desk.Estate.Troubles[Part.Grid].IsSet = true;
+        await World.SleepAsync(20);
+        PaymentStatus[] asked = [await AskAsync("fits", "2"), await AskAsync("short", "2")];
+
+        await ApproveAsync(asked[0]);
+        await UntilAsync("fits", Final);
+        await ApproveAsync(asked[1]);
+        await World.SleepAsync(20);
+
+        var waiting = await GetAsync("short");
+        Assert.Equal((null, ReasonKind.TotalFreesTooLate), (waiting.Nonce, waiting.Reason?.Kind));
+    }
+
+    [Fact]
     public async Task New_holder_that_missed_the_counts_takes_them_over_before_any_payment_needs_it()
     {
         await OpenPayingDeskAsync("evm+ecdsa+spare-node+total+slow-polls");

@@ -45,6 +45,10 @@ public sealed record TotalsClaim(
     /// <summary>True where the holders must be asked, even if their last counts left plenty of room.</summary>
     [Id(6)]
     public bool NeedsFreshCounts { get; init; }
+
+    /// <summary>The only nodes that may sign the payment; empty where any holders may.</summary>
+    [Id(7)]
+    public ImmutableArray<NodeId> Keepers { get; init; } = [];
 }
 
 /// <summary>An amount of one total.</summary>

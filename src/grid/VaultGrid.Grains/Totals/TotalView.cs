@@ -86,12 +86,17 @@ internal sealed class TotalView
 
     private bool CanPool => _stated.CanPool && Silent.Count == 0;
 
+    private ImmutableArray<NodeId> Keepers { get; init; } = [];
+
     /// <summary>The totals of these rules that any holder has stated.</summary>
     public static IEnumerable<TotalView> Of(Hash256 key, PolicyRules rules, StatedCounts stated) =>
         from limit in RuleLimits.Of(rules)
         let name = TotalCount.NameOf(key, limit)
         where stated.All.Any(one => one.Said.Find(name) is not null)
         select new TotalView(name, limit, rules, stated);
+
+    /// <summary>The total for a payment that only these nodes may sign. The others' parts serve it only by pooling.</summary>
+    public TotalView KeptBy(ImmutableArray<NodeId> keepers) => new(Name, Limit, Rules, _stated) { Keepers = keepers };
 
     public UInt256 SpentAt(DateTimeOffset time) =>
         IsDealt
@@ -103,7 +108,7 @@ internal sealed class TotalView
     {
         var rooms = IsDealt
             ? _counts.GroupBy(one => one.Node.Cluster, (_, nodes) => nodes.Max(one => one.Count.RoomAlone(time)))
-            : _counts.Select(one => one.Count.RoomAlone(time));
+            : _counts.Where(one => Keepers.IsEmpty || Keepers.Contains(one.Node)).Select(one => one.Count.RoomAlone(time));
         var alone = rooms.OrderDescending().ElementAtOrDefault(Signers - 1);
         var canPool = CanPool && _settled.Counts.Count(count => count.Admits(time)) >= Signers;
         return canPool && _settled.Room(time) is { } pooled && pooled > alone ? pooled : alone;

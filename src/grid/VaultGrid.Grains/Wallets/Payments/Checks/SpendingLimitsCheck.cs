@@ -61,6 +61,9 @@ internal sealed class SpendingLimitsCheck(
 
     private static string NameOf(Payment payment) => $"{payment.Account}/{payment.Id}";
 
+    private static ImmutableArray<NodeId> KeepersOf(PaymentVersion version) =>
+        version.RequestId is null ? [] : [.. version.ReadRequest().Keepers?.Nodes.Select(keeper => keeper.Node) ?? []];
+
     private static RuleVerdict? Decide(PaymentTerms terms, SigningReading reading, RuleClaim claim, HashSet<Hash256> lacking) =>
         (terms.Judge(reading) as Judgement.Permitted)?.Settlement.Decide(claim, use => !lacking.Contains(TotalOf(terms, use)));
 
@@ -107,6 +110,7 @@ internal sealed class SpendingLimitsCheck(
                 // A screener may take hours, in which others can use the room.
                 Reserves = !payment.GivesWay || payment.Screening?.IsFresh(time.GetUtcNow()) is not false,
                 NeedsFreshCounts = needsFreshCounts,
+                Keepers = KeepersOf(payment.Versions[0]),
             };
             if (await AdmissionOf(terms).AdmitAsync(asked, cancellationToken) is not { Total: { } total, Refusal: { } refused })
                 return null;

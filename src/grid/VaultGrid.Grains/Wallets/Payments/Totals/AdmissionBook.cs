@@ -99,9 +99,14 @@ internal sealed class AdmissionBook(TimeProvider time)
         TotalsVerdict? doubt = null;
         foreach (var (name, whole) in Key?.PolicyHash == claim.Policy ? claim.Uses : [])
         {
+            if (!_counts.TryGetValue(name, out var total))
+                continue;
+            if (!claim.Keepers.IsEmpty)
+                total = new Counted(total.View.KeptBy(claim.Keepers));
+
             var amount = whole.Minus(MayBeCounted(name, claim));
             var uncounted = Uncounted(name, claim);
-            if (!_counts.TryGetValue(name, out var total) || amount.Plus(uncounted) <= total.Available)
+            if (amount.Plus(uncounted) <= total.Available)
                 continue;
 
             // The counts may have caught a payment that only some of its signers had admitted, which then weighs several times.
