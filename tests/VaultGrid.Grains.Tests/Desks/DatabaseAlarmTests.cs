@@ -53,9 +53,17 @@ public sealed class DatabaseAlarmTests : PayingDeskTests
     public async Task Restart_after_a_checkpoint_raises_no_alarm()
     {
         await OrderAroundCopyAsync();
+        var (database, holder) = (Desk.Estate.Home.Database, Desk.Estate.Enclaves[0]);
+        holder.Intercept = (kind, answer) =>
+        {
+            database.IsFull |= kind == EnclaveCallKind.AppendLedger;
+            return answer;
+        };
         await World.SleepAsync(60);
+        Assert.True(database.IsFull, "no checkpoint was appended");
 
-        await Desk.Estate.Home.RestartAsync();
+        holder.Intercept = null;
+        await Desk.Estate.Home.RestartAsync(() => database.IsFull = false);
         await PayByOwnCallAsync("later");
         await World.SleepAsync(60);
 

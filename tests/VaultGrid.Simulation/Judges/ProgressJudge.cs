@@ -1,7 +1,9 @@
+using System.Text.RegularExpressions;
+
 namespace VaultGrid.Simulation;
 
 /// <summary>Demands that every payment which is due ends, and a new one of each account, while no operator helps.</summary>
-internal sealed class ProgressJudge(Business business)
+internal sealed partial class ProgressJudge(Business business)
 {
     private static readonly TimeSpan Bound = TimeSpan.FromMinutes(6);
 
@@ -59,10 +61,11 @@ internal sealed class ProgressJudge(Business business)
     private static bool NamesBlocker(string alarm, Withdrawal blocker) =>
         blocker.IsNamedIn(alarm)
         || (
-            (blocker.Status?.BlockedBy?.Payment ?? blocker.Status?.Reason?.Payment) is { } earlier
-            && earlier.StartsWith("gap-", StringComparison.Ordinal)
-            && alarm.Contains(earlier, StringComparison.Ordinal)
+            FillerId().Match(alarm) is { Success: true } filler && blocker.Awaits?.Contains(filler.Value, StringComparison.Ordinal) is true
         );
+
+    [GeneratedRegex(@"gap-\d+-\d+")]
+    private static partial Regex FillerId();
 
     private static string Describe(Withdrawal blocked, Withdrawal blocker) =>
         $"{blocked.Id} waits behind {blocker.Id}, which is {blocker.Awaits}";
