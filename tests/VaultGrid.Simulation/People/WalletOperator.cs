@@ -46,7 +46,7 @@ internal sealed class WalletOperator(Business business)
     public async Task CancelStuckAsync()
     {
         foreach (var one in business.Withdrawals.All.FindAll(IsStuck))
-            _ = await business.Withdrawals.Replacements.CancelAsync(one).WhyNot();
+            _ = await CancelAsync(one).WhyNot();
         foreach (
             var unpaid in business.Withdrawals.All.FindAll(one => one is { End: null, Told: Cause.Displaced, TimesPaid: 0, SentPlaces: [] })
         )
@@ -87,6 +87,16 @@ internal sealed class WalletOperator(Business business)
             var watch = await Wallet.GetWatchAsync(account.Name, default).OrSetback();
             Setbacks.Unless(watch is { Alarm: null, Problem: null }, $"the watcher of '{account.Name}': {watch.Alarm ?? watch.Problem}");
         }
+    }
+
+    // The payouts of a Bitcoin batch are one transaction, and are cancelled together.
+    private Task CancelAsync(Withdrawal one)
+    {
+        if (one is not { Account.Chain.IsBitcoin: true, Status.Batch: { } batch })
+            return business.Withdrawals.Replacements.CancelAsync(one);
+
+        one.MayBeCancelled = true;
+        return Wallet.CancelBatchAsync(one.Account.Name, batch, new(), default).OrSetback();
     }
 
     // A screened key spends only what its watcher has seen come.
