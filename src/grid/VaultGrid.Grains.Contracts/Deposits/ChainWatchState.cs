@@ -102,6 +102,10 @@ public sealed record Rescan([property: Id(0)] string Account, [property: Id(1)] 
     [Id(3)]
     public ulong? Through { get; init; }
 
+    /// <summary>The first block that must be read for addresses which a ledger has restored; null for none.</summary>
+    [Id(4), Droppable]
+    public ulong? OwedFrom { get; init; }
+
     /// <summary>The last block to read, as far as the watcher has come.</summary>
     public ulong EndAt(ChainBlock tip) => Math.Min(Through ?? tip.Number, tip.Number);
 }

@@ -111,7 +111,11 @@ internal sealed class MemoryWatch : IAsyncDisposable
             await PollAsync();
     }
 
-    public async Task OrderRescanAsync(long from) => Assert.Null(await _watcher.WatchAsync(_account, (ulong)from, Cancellation));
+    public async Task OrderRescanAsync(long from, bool isByReplay = false)
+    {
+        var account = isByReplay ? _account with { Ledger = new() { RescanFrom = (ulong)from } } : _account;
+        Assert.Null(await _watcher.WatchAsync(account, (ulong)from, Cancellation));
+    }
 
     public async Task RescanAsync(long from)
     {

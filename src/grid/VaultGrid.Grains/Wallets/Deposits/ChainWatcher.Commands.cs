@@ -24,7 +24,11 @@ internal sealed partial class ChainWatcher
             return misdeclared;
         if (own is null && await AddAsync(account, firstBlock, await OpeningCoinAsync(account, cancellationToken)) is { } unadded)
             return unadded;
-        return rescanFrom is { } from ? await BeginRescanAsync(new Rescan(account.Name, firstBlock, from)) : null;
+        if (rescanFrom is not { } from)
+            return null;
+
+        var owed = FirstOwedBlock(account);
+        return await BeginRescanAsync(new Rescan(account.Name, firstBlock, Math.Min(from, owed ?? from)) { OwedFrom = owed });
     }
 
     /// <summary>Undoes the blocks that the nodes no longer have, final ones too, and ends the alarm.</summary>
@@ -111,6 +115,13 @@ internal sealed partial class ChainWatcher
                 OpeningCoin = openingCoin,
             });
         return ChangeAsync(change => change.Addresses = [.. addresses]);
+    }
+
+    // No person has ordered the rescan after a restore, so nobody would know that a later one had cut it short.
+    private ulong? FirstOwedBlock(WalletAccount account)
+    {
+        var unread = _state.RescanOf(account.Name) is { OwedFrom: { } owed } running ? Math.Max(owed, running.Next) : default(ulong?);
+        return new[] { unread, account.Ledger?.RescanFrom }.Min();
     }
 
     // An account's new rescan takes the place of its last, so one that began too early can be cut short. It ends at today's tip, except
