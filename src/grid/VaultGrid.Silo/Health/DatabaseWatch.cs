@@ -3,7 +3,7 @@ using VaultGrid.Silo.Storage.Postgres;
 
 namespace VaultGrid.Silo.Health;
 
-/// <summary>Notices that PostgreSQL has changed under a running silo: it takes no more writes, or its list of silos has gone back.</summary>
+/// <summary>Notices that PostgreSQL takes no more writes, or that its list of silos has gone back.</summary>
 internal sealed class DatabaseWatch(PostgresPool pool, IMembershipTable table, IClusterMembershipService membership, ILocalSiloDetails own)
     : IJobSource
 {
