@@ -95,8 +95,9 @@ internal sealed class TotalView
         where stated.All.Any(one => one.Said.Find(name) is not null)
         select new TotalView(name, limit, rules, stated);
 
-    /// <summary>The total for a payment that only these nodes may sign. The others' parts serve it only by pooling.</summary>
-    public TotalView KeptBy(ImmutableArray<NodeId> keepers) => new(Name, Limit, Rules, _stated) { Keepers = keepers };
+    /// <summary>The total for a payment that only these nodes may sign; the same if one of them hasn't stated its room.</summary>
+    public TotalView KeptBy(ImmutableArray<NodeId> keepers) =>
+        keepers.Intersect(Silent).Any() ? this : new(Name, Limit, Rules, _stated) { Keepers = keepers };
 
     public UInt256 SpentAt(DateTimeOffset time) =>
         IsDealt
