@@ -10,9 +10,11 @@ using VaultGrid.Model;
 using VaultGrid.Relay;
 using VaultGrid.Silo.Events;
 using VaultGrid.Silo.Gateways;
+using VaultGrid.Silo.Health;
 using VaultGrid.Silo.History;
 using VaultGrid.Silo.Hosting;
 using VaultGrid.Silo.Storage;
+using VaultGrid.Silo.Storage.Postgres;
 using VaultGrid.Silo.Webhooks;
 
 namespace VaultGrid.Engine.Tests.Jobs;
@@ -84,6 +86,8 @@ public sealed class SiloJobTests : IDisposable
         return SiloHost.Build(null, settings, services =>
         {
             SiteComposition.Add(services, hasRemotes: true);
+            services.AddSingleton(_ => new PostgresPool(new() { Host = _directory.FullName }));
+            services.AddJobs<DatabaseWatch>(Broken<IMembershipTable>(), Broken<IClusterMembershipService>());
             BreakDependencies(services);
             services.AddSingleton<TimeProvider>(_time).AddSingleton<ILogger<JobMonitor>>(_log);
             services.RemoveAll<IHostedService>().AddHostedService<WebhookDispatcher>().AddHostedService(RunnerWithShortIntervals);

@@ -19,10 +19,9 @@ internal sealed class DatabaseWatch(PostgresPool pool, IMembershipTable table, I
 
     private async Task CheckAsync(CancellationToken cancellationToken)
     {
-        await pool.CheckAsync(cancellationToken);
-
         // The snapshot is taken first: each of its versions was committed, so a later read of a sound table isn't older.
         var known = membership.CurrentSnapshot;
+        await pool.CheckAsync(cancellationToken);
         var stored = await table.ReadAllAsync(cancellationToken);
         if (HasGoneBack(known, stored))
             _forgotten.TrySetResult();

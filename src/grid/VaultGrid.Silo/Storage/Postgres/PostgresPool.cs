@@ -33,8 +33,8 @@ internal sealed class PostgresPool : IDisposable
             await using var connection = await Source.OpenConnectionAsync(cancellationToken);
             await AdmitAsync(connection, cancellationToken);
         }
-        // A time-out may mean only that all connections are busy.
-        catch (NpgsqlException fault) when (fault.InnerException is not TimeoutException)
+        // The probe's verdict, or Npgsql's that no host suits. Other faults may mean only that all connections are busy.
+        catch (NpgsqlException fault) when (fault is not PostgresException && fault.InnerException is null)
         {
             Source.Clear();
             (Source as NpgsqlMultiHostDataSource)?.ClearDatabaseStates();
