@@ -95,9 +95,11 @@ internal sealed class TotalView
         where stated.All.Any(one => one.Said.Find(name) is not null)
         select new TotalView(name, limit, rules, stated);
 
-    /// <summary>The total for a payment that only these nodes may sign; the same if one of them hasn't stated its room.</summary>
+    /// <summary>
+    /// The total for a payment that only these nodes may sign. It differs only while another holder is silent, so that nothing is pooled.
+    /// </summary>
     public TotalView KeptBy(ImmutableArray<NodeId> keepers) =>
-        keepers.Intersect(Silent).Any() ? this : new(Name, Limit, Rules, _stated) { Keepers = keepers };
+        Silent.Count == 0 || keepers.Intersect(Silent).Any() ? this : new(Name, Limit, Rules, _stated) { Keepers = keepers };
 
     public UInt256 SpentAt(DateTimeOffset time) =>
         IsDealt
