@@ -99,7 +99,7 @@ internal sealed class TotalView
     /// The total for a payment that only these nodes may sign. It differs only while another holder is silent, so that nothing is pooled.
     /// </summary>
     public TotalView KeptBy(ImmutableArray<NodeId> keepers) =>
-        Silent.Count == 0 || keepers.Intersect(Silent).Any() ? this : new(Name, Limit, Rules, _stated) { Keepers = keepers };
+        Silent is [] || keepers.Intersect(Silent).Any() ? this : new(Name, Limit, Rules, _stated) { Keepers = keepers };
 
     public UInt256 SpentAt(DateTimeOffset time) =>
         IsDealt
