@@ -57,7 +57,7 @@ const chains = new Map();
 const checkpoints = new Map();
 let log, ends = 0, signatures = 0, noted = 0;
 for await (const line of createInterface({ input: createReadStream(exported), crlfDelay: Infinity })) {
-  const { log: opening, end, entry: e } = JSON.parse(line);
+  const { log: opening, start, end, entry: e } = JSON.parse(line);
   if (opening) {
     log = opening;
     for (const { node: id, chain, certificate: der } of log.chains) {
@@ -68,6 +68,10 @@ for await (const line of createInterface({ input: createReadStream(exported), cr
       if (!certificate.subjectAltName.replace('//vaultgrid.invalid/', '//').includes(`vaultgrid://cluster/${id.split('/')[0]}/node/${id.split('/')[1]}`)) fail(`the certificate is not node ${id}'s`);
       chains.set(chain, { id, certificate, number: 0, covered: 0, hash: sha256(Buffer.from('VaultGrid/v1/audit-genesis\0'), sha256(spki)), at: '1970-01-01T00:00:00Z' });
     }
+  } else if (start) {
+    Object.assign(tree, { size: BigInt(start.size), edge: start.edge.map(raw) });
+    for (const { chain, number, hash } of start.chains)
+      Object.assign(chains.get(chain) ?? fail('the start names an unknown chain'), { number, covered: number, hash: raw(hash) });
   } else if (end) {
     const chain = chains.get(end.chain) ?? fail('an end is of an unknown chain');
     const statement = raw(end.statement);

@@ -17,8 +17,20 @@ public sealed class AuditLogVerifier
     private readonly Dictionary<Hash256, (ulong Number, Hash256 Hash)> _ends = [];
     private readonly Queue<(ulong Size, Hash256 Root)> _roots = new();
     private readonly Dictionary<ulong, Hash256> _rootAt = [];
-    private readonly MerkleAccumulator _tree = new();
+    private readonly AuditStart _start;
+    private readonly MerkleAccumulator _tree;
     private ulong _compared;
+
+    /// <summary>For a whole log.</summary>
+    public AuditLogVerifier()
+        : this(AuditStart.Beginning) { }
+
+    /// <summary>For the entries behind those that were verified earlier.</summary>
+    public AuditLogVerifier(AuditStart start)
+    {
+        ArgumentNullException.ThrowIfNull(start);
+        (_start, _tree) = (start, MerkleAccumulator.At(start.Size, start.Edge));
+    }
 
     /// <summary>How many entries were taken.</summary>
     public ulong Size => _tree.Size;
@@ -43,7 +55,12 @@ public sealed class AuditLogVerifier
         if (certificate is not { Role: CertificateRole.Device, Identity.Node: { } node })
             return new Refusal(RefusalCode.CertificateRole, $"{certificate} is no node's");
         var chain = new Hash256(certificate.Key.SpkiHash.Span);
-        _chains.TryAdd(chain, new AuditChain(node, certificate.Key));
+        _chains.TryAdd(
+            chain,
+            _start.Chains.TryGetValue(chain, out var last)
+                ? AuditChain.After(node, certificate.Key, last.Number, last.Hash)
+                : new AuditChain(node, certificate.Key)
+        );
         return chain;
     }
 
@@ -56,6 +73,14 @@ public sealed class AuditLogVerifier
             return new Refusal(RefusalCode.AuditTampered, $"a head is of the log {chain}, which nobody named");
         if (!known.Says(statement, signature, nonce).Is(out var head, out var refusal))
             return refusal;
+        if (_start.Chains.TryGetValue(chain, out var last) && head.Number <= last.Number && (head.Number, head.Hash) != last)
+        {
+            return new Refusal(
+                RefusalCode.AuditTruncated,
+                $"node {known.Node}: its enclave no longer knows entry {last.Number} as it was exported: it was put back to an older state"
+            );
+        }
+
         _ends[chain] = (head.Number, head.Hash);
         return default(Done);
     }
@@ -91,6 +116,8 @@ public sealed class AuditLogVerifier
     /// <summary>Compares with what the log is said to be, and the chains with their signed ends.</summary>
     public Outcome<Done> End(ulong size, Hash256 root)
     {
+        if (_start.Chains.Keys.Except(_chains.Keys).ToList() is [var dropped, ..])
+            return new Refusal(RefusalCode.AuditTruncated, $"the log had entries of the device key {dropped}, and names that key no more");
         foreach (var (id, chain) in _chains)
         {
             if (chain.Signed != chain.Number)

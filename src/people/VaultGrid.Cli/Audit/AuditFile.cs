@@ -8,8 +8,8 @@ using VaultGrid.Client.Json;
 namespace VaultGrid.Cli.Audit;
 
 /// <summary>
-/// An exported log: JSON lines, each an object whose only member says what it is: <c>log</c>, then <c>end</c>s, then <c>entry</c> by
-/// <c>entry</c>.
+/// An exported log: JSON lines, each an object whose only member says what it is: <c>log</c>, then <c>start</c> if it continues an earlier
+/// export, then <c>end</c>s, then <c>entry</c> by <c>entry</c>.
 /// </summary>
 internal static class AuditFile
 {
@@ -24,6 +24,8 @@ internal static class AuditFile
         await using (var file = new StreamWriter(output.Stream, new UTF8Encoding(false), bufferSize: 1 << 16, leaveOpen: true))
         {
             await LineAsync(file, "log", JsonSerializer.SerializeToNode(source.Log, VaultGridJson.Answers.AuditLogStatus)!);
+            if (source.Start.Size > 0)
+                await LineAsync(file, "start", AuditStartJson.Write(source.Start));
             foreach (var end in source.Ends)
             {
                 await LineAsync(
@@ -39,10 +41,21 @@ internal static class AuditFile
                 );
             }
 
-            await foreach (var entry in source.Entries)
+            // A whole log is exported even if it is damaged, as evidence. A part is worth nothing unless it continues the earlier export.
+            if (source.Start.Size > 0)
             {
-                await LineAsync(file, "entry", JsonSerializer.SerializeToNode(entry.OrEnd(), VaultGridJson.Answers.AuditEntryStatus)!);
+                _ = await source.FindEndAsync(EntryAsync).OrEnd();
+            }
+            else
+            {
+                await foreach (var entry in source.Entries)
+                    await EntryAsync(entry.OrEnd());
+            }
+
+            Task EntryAsync(AuditEntryStatus entry)
+            {
                 entries++;
+                return LineAsync(file, "entry", JsonSerializer.SerializeToNode(entry, VaultGridJson.Answers.AuditEntryStatus)!);
             }
         }
 
@@ -54,6 +67,7 @@ internal static class AuditFile
     public static AuditSource Read(string path)
     {
         var ends = new List<SignedAuditEnd>();
+        var start = AuditStart.Beginning;
         AuditLogStatus? log = null;
         foreach (var (kind, node) in Lines(path))
         {
@@ -61,13 +75,26 @@ internal static class AuditFile
                 break;
             if (kind == "log")
                 log = Value(node, VaultGridJson.Requests.AuditLogStatus, path);
+            else if (kind == "start")
+                start = AuditStartJson.Read(node) ?? throw Damaged(path, "its start is none");
             else if (kind == "end")
                 ends.Add(End(node, path));
             else
                 throw Damaged(path, $"a line is a '{kind}'");
         }
 
-        return new AuditSource(log ?? throw Damaged(path, "its first line is no log"), ends, EntriesAsync(path));
+        return new AuditSource(log ?? throw Damaged(path, "its first line is no log"), ends, EntriesAsync(path)) { Start = start };
+    }
+
+    /// <summary>Where the export that follows this one begins; the log's beginning without a file.</summary>
+    public static async Task<AuditStart> EndOfAsync(string? path, ClusterId cluster)
+    {
+        if (path is null)
+            return AuditStart.Beginning;
+        var earlier = Read(path);
+        if (earlier.Log.Cluster != cluster)
+            throw CommandEndedException.Usage($"{path} is an export of cluster {earlier.Log.Cluster}, not of {cluster}");
+        return (await earlier.FindEndAsync()).Is(out var end, out var refusal) ? end : throw Damaged(path, refusal.Detail);
     }
 
     private static async IAsyncEnumerable<Outcome<AuditEntryStatus>> EntriesAsync(string path)

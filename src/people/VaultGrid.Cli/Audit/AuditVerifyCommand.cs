@@ -26,6 +26,11 @@ internal sealed class AuditVerifyCommand()
     };
 
     private readonly Option<string?> _export = Inputs.Optional("--export FILE", "Verify an exported log instead");
+    private readonly Option<string?> _after = Inputs.Optional(
+        "--after FILE",
+        "Verify only the entries that follow this earlier export, and that they continue it"
+    );
+
     private readonly Option<string?> _authorities = Inputs.Optional(
         "--authorities FILE",
         "CA bundle that the nodes' certificates are verified by (else --grid-authorities)"
@@ -39,11 +44,33 @@ internal sealed class AuditVerifyCommand()
         var bundle = run.Get(_authorities)
             ?? Grids.GridSettings.Of(run).Authorities
             ?? throw CommandEndedException.Usage("the CA bundle is not given", "give it by --authorities or --grid-authorities");
-        var source = export is not null ? AuditFile.Read(export) : await CoverageText.AskAsync(run, cluster!.Value);
-        var report = Told(await source.VerifyAsync(run.ReadTrusted(bundle, run.IsGiven(_authorities))).OrEnd());
+        var source = export is not null ? await ReadAsync(export, run.Get(_after)) : await AskAsync(run, cluster!.Value);
+        var report = Told(await source.VerifyAsync(run.ReadTrusted(bundle, run.IsGiven(_authorities))).OrEnd(), source.Start.Size);
+        if (source.Start.Size > 0 && run.Get(_after) is null)
+            run.Screen.Progress($"warning: {export} continues an earlier export: name that by --after, or its start is its own word");
         if (run.Pins is { } pins)
             NameFormerDevices(report, source, pins.Current);
         return export is not null ? CoverageText.OfExport(run, source, report) : CoverageText.OfGrid(run, source, report);
+    }
+
+    private async Task<AuditSource> AskAsync(Invocation run, ClusterId cluster)
+    {
+        var start = await AuditFile.EndOfAsync(run.Get(_after), cluster);
+        return await CoverageText.AskAsync(run, cluster, start);
+    }
+
+    private static async Task<AuditSource> ReadAsync(string export, string? after)
+    {
+        var source = AuditFile.Read(export);
+        if (after is null)
+            return source;
+        var start = await AuditFile.EndOfAsync(after, source.Log.Cluster);
+        if (JsonNode.DeepEquals(AuditStartJson.Write(start), AuditStartJson.Write(source.Start)))
+            return source;
+        var why = start.Size == source.Start.Size ? "it starts from other entries" : $"it starts at position {source.Start.Size}";
+        throw CommandEndedException.Refused(
+            new Refusal(RefusalCode.AuditTampered, $"{export} doesn't continue {after}, which has a log of {start.Size} entries: {why}")
+        );
     }
 
     // A replaced node's chain stays unconfirmed for good, under the number that its successor has now.
@@ -56,14 +83,17 @@ internal sealed class AuditVerifyCommand()
         }
     }
 
-    private static Report Told(AuditVerdict verdict)
+    private static Report Told(AuditVerdict verdict, ulong from)
     {
         var (found, open) = (verdict.Findings, verdict.Unconfirmed);
+        var verified =
+            from == 0 ? $"{verdict.Entries} entries verified" : $"{verdict.Entries - from} entries verified from position {from} on";
         var report = new Report(
             new JsonObject
             {
                 ["valid"] = found.Count == 0,
                 ["entries"] = verdict.Entries,
+                ["from"] = from,
                 ["root"] = verdict.Root.ToString(),
                 ["checkpoints"] = verdict.Checkpoints,
                 ["unconfirmed"] = new JsonArray([.. open.Select(node => (JsonNode)node.ToString())]),
@@ -74,11 +104,7 @@ internal sealed class AuditVerifyCommand()
             Exit = found.Count == 0 ? ExitCode.Done : ExitCode.Refused,
         };
         report
-            .Line(
-                found.Count == 0
-                    ? $"{verdict.Entries} entries verified"
-                    : $"{verdict.Entries} entries verified, but the grid could not follow every enclave:"
-            )
+            .Line(found.Count == 0 ? verified : $"{verified}, but the grid could not follow every enclave:")
             .Field("root", verdict.Root)
             .Field("checkpoints that enclaves noted", verdict.Checkpoints);
         foreach (var finding in found)

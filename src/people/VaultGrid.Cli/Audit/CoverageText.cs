@@ -7,11 +7,11 @@ namespace VaultGrid.Cli.Audit;
 internal static class CoverageText
 {
     /// <summary>Asks a grid for a log. With pins, it first learns the cluster's devices, so that the log must have all of them.</summary>
-    public static async Task<AuditSource> AskAsync(Invocation run, ClusterId cluster)
+    public static async Task<AuditSource> AskAsync(Invocation run, ClusterId cluster, AuditStart start)
     {
         if (run.VerifierOrWarn() is { } verifier)
             _ = await verifier.GetClusterAsync(cluster, run.Cancellation).OrEnd();
-        return await AuditSource.AskAsync(run.Grid, cluster, run.Cancellation).OrEnd();
+        return await AuditSource.AskAsync(run.Grid, cluster, start, run.Cancellation).OrEnd();
     }
 
     /// <summary>For a log that the grid has just answered: a missing chain fails, and a member that is silent is unconfirmed.</summary>

@@ -1,5 +1,7 @@
+using System.Globalization;
 using System.Runtime.CompilerServices;
 using System.Security.Cryptography;
+using VaultGrid.Crypto.Merkle;
 using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Client;
@@ -14,10 +16,23 @@ public sealed record AuditSource(
     IAsyncEnumerable<Outcome<AuditEntryStatus>> Entries
 )
 {
+    /// <summary>Where <see cref="Entries"/> begin. What lies before is taken as verified.</summary>
+    public AuditStart Start { get; init; } = AuditStart.Beginning;
+
     /// <summary>Asks a grid: first the enclaves for their ends, then the log, so that it must reach them.</summary>
-    public static async Task<Outcome<AuditSource>> AskAsync(IVaultGrid grid, ClusterId cluster, CancellationToken cancellationToken)
+    public static Task<Outcome<AuditSource>> AskAsync(IVaultGrid grid, ClusterId cluster, CancellationToken cancellationToken) =>
+        AskAsync(grid, cluster, AuditStart.Beginning, cancellationToken);
+
+    /// <summary>The same for the entries from <paramref name="start"/> on: <see cref="FindEndAsync"/> of an earlier export.</summary>
+    public static async Task<Outcome<AuditSource>> AskAsync(
+        IVaultGrid grid,
+        ClusterId cluster,
+        AuditStart start,
+        CancellationToken cancellationToken
+    )
     {
         ArgumentNullException.ThrowIfNull(grid);
+        ArgumentNullException.ThrowIfNull(start);
         var nonce = RandomNumberGenerator.GetBytes(32);
         if (!(await grid.GetAuditLogAsync(cluster, cancellationToken)).Is(out var before, out var refusal))
             return refusal;
@@ -36,9 +51,35 @@ public sealed record AuditSource(
 
         if (!(await grid.GetAuditLogAsync(cluster, cancellationToken)).Is(out var log, out refusal))
             return refusal;
-        return log.Cluster == cluster
-            ? new AuditSource(log, ends, EntriesAsync(grid, log, cancellationToken))
-            : new Refusal(RefusalCode.AuditTampered, $"the grid answered with the log of cluster {log.Cluster}, not of {cluster}");
+        if (log.Cluster != cluster)
+            return new Refusal(RefusalCode.AuditTampered, $"the grid answered with the log of cluster {log.Cluster}, not of {cluster}");
+        if (log.Size < start.Size)
+            return new Refusal(RefusalCode.AuditTruncated, $"the log has {log.Size} entries, and had {start.Size} when it was exported");
+        return new AuditSource(log, ends, EntriesAsync(grid, log, start.Size, cancellationToken)) { Start = start };
+    }
+
+    /// <summary>
+    /// Reads the entries, and answers where the next export begins; <c>audit.tampered</c> unless they lead to the log's root. It checks no
+    /// signature.
+    /// </summary>
+    /// <param name="onEntry">Gets each entry in turn.</param>
+    public async Task<Outcome<AuditStart>> FindEndAsync(Func<AuditEntryStatus, Task>? onEntry = null)
+    {
+        var (tree, chains) = (MerkleAccumulator.At(Start.Size, Start.Edge), Start.Chains.ToDictionary());
+        await foreach (var next in Entries)
+        {
+            if (!next.Is(out var entry, out var refusal))
+                return refusal;
+            var bytes = entry.ToEntry().ToBytes();
+            tree.Append(AuditLog.Leaf(entry.Chain, bytes));
+            chains[entry.Chain] = (entry.Number, AuditEntry.HashOf(bytes));
+            if (onEntry is not null)
+                await onEntry(entry);
+        }
+
+        return (tree.Size, tree.Root) == (Log.Size, Log.Root)
+            ? new AuditStart(tree.Size, tree.Edge, chains)
+            : new Refusal(RefusalCode.AuditTampered, $"the entries from position {Start.Size} on don't lead to the log's Merkle root");
     }
 
     /// <summary>
@@ -49,7 +90,7 @@ public sealed record AuditSource(
     {
         if (Log.Chains.Count == 0)
             return new Refusal(RefusalCode.AuditTruncated, $"the log has no entries of any node of cluster {Log.Cluster}");
-        var verifier = new AuditLogVerifier();
+        var verifier = new AuditLogVerifier(Start);
         foreach (var chain in Log.Chains)
         {
             // As of its issue: what a node signed while its certificate counted stays signed.
@@ -71,7 +112,7 @@ public sealed record AuditSource(
                 return unsigned;
         }
 
-        var unseen = Log.Chains.Where(chain => chain.Number > 0).Select(chain => chain.Chain).ToHashSet();
+        var unseen = Log.Chains.Where(chain => chain.Number > 0).Select(chain => chain.Chain).Except(Start.Chains.Keys).ToHashSet();
         await foreach (var next in Entries)
         {
             if (
@@ -104,11 +145,12 @@ public sealed record AuditSource(
     private static async IAsyncEnumerable<Outcome<AuditEntryStatus>> EntriesAsync(
         IVaultGrid grid,
         AuditLogStatus log,
+        ulong from,
         [EnumeratorCancellation] CancellationToken cancellationToken
     )
     {
-        var taken = 0ul;
-        for (string? after = null; taken < log.Size; )
+        var taken = from;
+        for (var after = from == 0 ? null : from.ToString(CultureInfo.InvariantCulture); taken < log.Size; )
         {
             if (
                 !(
