@@ -34,8 +34,15 @@ database:
   # The addresses of a server outside Kubernetes. One inside needs a namespace labelled vaultgrid.io/part: database.
   cidrs: []
 
+# Each node's volume. Its ledgers grow with every payment and sweep, and are never trimmed.
 store:
-  size: 1Gi
+  # Set this for a new installation: the claims then last for so many `years`. 10000 gives 23Gi.
+  paymentsPerDay: 0
+  years: 3
+  # The claims' size, in place of the calculation.
+  size: ""
+  # Without either, the claims that exist keep this size, since not every storage class can grow one. Empty means 10000 payments a day.
+  existingSize: 1Gi
   # The cluster's default class, unless given.
   storageClass: ""
 

@@ -105,3 +105,17 @@ podAntiAffinity:
 
 {{/* Silos with different values here must not keep one wallet together. An image's tag can't tell, since users choose it. */}}
 {{- define "vaultgrid.walletVersion" -}}0.5{{- end }}
+
+{{- /* A payment leaves about 1,600 bytes of ledger, and the audit log has its limit. A quarter stays free, below which an alert fires. */}}
+{{- define "vaultgrid.storeSize" }}
+{{- $store := .Values.store }}
+{{- if $store.size }}
+{{- $store.size }}
+{{- else if and $store.existingSize (not $store.paymentsPerDay) }}
+{{- $store.existingSize }}
+{{- else }}
+{{- $ledgers := mul ($store.paymentsPerDay | default 10000) 365 ($store.years | default 3) 1600 }}
+{{- $bytes := div (mul (add $ledgers (mul .Values.enclave.auditLimit 1048576)) 4) 3 }}
+{{- div (add $bytes 1073741823) 1073741824 }}Gi
+{{- end }}
+{{- end }}

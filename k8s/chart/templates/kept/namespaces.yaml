@@ -32,7 +32,7 @@ spec:
   storageClassName: {{ quote . }}
   {{- end }}
   resources:
-    requests: { storage: {{ $.Values.store.size }} }
+    requests: { storage: {{ include "vaultgrid.storeSize" $ }} }
 {{- end }}
 {{- end }}
 {{- end }}

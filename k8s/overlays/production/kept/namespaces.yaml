@@ -49,7 +49,7 @@ metadata:
 spec:
   accessModes: [ReadWriteOncePod]
   resources:
-    requests: { storage: 1Gi }
+    requests: { storage: 23Gi }
 ---
 apiVersion: v1
 kind: PersistentVolumeClaim
@@ -59,7 +59,7 @@ metadata:
 spec:
   accessModes: [ReadWriteOncePod]
   resources:
-    requests: { storage: 1Gi }
+    requests: { storage: 23Gi }
 ---
 apiVersion: v1
 kind: PersistentVolumeClaim
@@ -69,7 +69,7 @@ metadata:
 spec:
   accessModes: [ReadWriteOncePod]
   resources:
-    requests: { storage: 1Gi }
+    requests: { storage: 23Gi }
 ---
 apiVersion: v1
 kind: PersistentVolumeClaim
@@ -79,7 +79,7 @@ metadata:
 spec:
   accessModes: [ReadWriteOncePod]
   resources:
-    requests: { storage: 1Gi }
+    requests: { storage: 23Gi }
 ---
 apiVersion: v1
 kind: PersistentVolumeClaim
@@ -89,7 +89,7 @@ metadata:
 spec:
   accessModes: [ReadWriteOncePod]
   resources:
-    requests: { storage: 1Gi }
+    requests: { storage: 23Gi }
 ---
 apiVersion: v1
 kind: PersistentVolumeClaim
@@ -99,7 +99,7 @@ metadata:
 spec:
   accessModes: [ReadWriteOncePod]
   resources:
-    requests: { storage: 1Gi }
+    requests: { storage: 23Gi }
 ---
 apiVersion: v1
 kind: PersistentVolumeClaim
@@ -109,7 +109,7 @@ metadata:
 spec:
   accessModes: [ReadWriteOncePod]
   resources:
-    requests: { storage: 1Gi }
+    requests: { storage: 23Gi }
 ---
 apiVersion: v1
 kind: PersistentVolumeClaim
@@ -119,7 +119,7 @@ metadata:
 spec:
   accessModes: [ReadWriteOncePod]
   resources:
-    requests: { storage: 1Gi }
+    requests: { storage: 23Gi }
 ---
 apiVersion: v1
 kind: PersistentVolumeClaim
@@ -129,4 +129,4 @@ metadata:
 spec:
   accessModes: [ReadWriteOncePod]
   resources:
-    requests: { storage: 1Gi }
+    requests: { storage: 23Gi }
