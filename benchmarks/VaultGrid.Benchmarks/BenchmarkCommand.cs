@@ -42,7 +42,11 @@ internal static class BenchmarkCommand
         "--tolerate",
         $"how many percent of the processors others may use ({Referee.UsualPercent})"
     );
-    private static readonly Option<int?> Soak = AtLeast(100, "--soak", $"how many requests the group 'soak' makes ({SoakRows.Usual})");
+    private static readonly Option<int?> Soak = AtLeast(
+        100,
+        "--soak",
+        $"how many requests 'soak' makes ({SoakRows.Usual}), and payments '{Suite.PaymentSoak}' ({PayoutRows.UsualSoak})"
+    );
     private static readonly Option<string?> Rows = new("--rows")
     {
         Description = "where a process that measures a part leaves its rows",
@@ -133,7 +137,7 @@ internal static class BenchmarkCommand
 
     private static string[] GroupsOf(ParseResult parsed)
     {
-        var groups = parsed.GetValue(Only) is { Length: > 0 } some ? some : Suite.Groups;
+        var groups = parsed.GetValue(Only) is { Length: > 0 } some ? some : Suite.Groups.Except([Suite.PaymentSoak]);
         return [.. parsed.GetValue(AtGlance) ? groups.Intersect(Glance.Groups) : groups];
     }
 

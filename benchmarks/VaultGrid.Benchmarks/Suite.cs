@@ -3,6 +3,9 @@ namespace VaultGrid.Benchmarks;
 /// <summary>All groups of rows, in the order of the table.</summary>
 internal static class Suite
 {
+    /// <summary>It takes a third as long as all other groups, so a whole run leaves it out.</summary>
+    public const string PaymentSoak = "payment-soak";
+
     /// <summary>Groups that are measured in one process: rows of one are peers of another's, or they share a grid.</summary>
     public static readonly IReadOnlyList<IReadOnlyList<string>> Parts =
     [
@@ -22,6 +25,7 @@ internal static class Suite
         ["transit"],
         ["wallet"],
         ["payouts"],
+        [PaymentSoak],
         ["refill"],
         ["deposits"],
         ["dpk"],
@@ -121,6 +125,8 @@ internal static class Suite
             await PaymentRows.MeasureAsync(report, effort, cancellationToken);
         if (groups.Contains("payouts"))
             await PayoutRows.MeasureAsync(report, effort, cancellationToken);
+        if (groups.Contains(PaymentSoak))
+            await PayoutRows.SoakAsync(report, effort, soak ?? effort.Count(PayoutRows.UsualSoak), cancellationToken);
         if (groups.Contains("refill"))
             await RefillRows.MeasureAsync(report, effort, cancellationToken);
         if (groups.Contains("deposits"))

@@ -17,7 +17,8 @@ internal static class OverloadRows
     {
         Progress.Say("overload");
         var signer = new Signer(effort, grid, grid.Rest, cancellationToken);
-        var limit = (await signer.LoadAsync(Signer.Many)).Rate;
+        var before = await signer.RoundsBesideBoundAsync();
+        var limit = Sample.Of(before.Rounds.Select(round => round.Calls.PerSecond));
         report.Add(Limit, "1/s", limit);
 
         using VaultGridClient flooding = grid.NewClient(),
@@ -41,8 +42,19 @@ internal static class OverloadRows
             "ms",
             Sample.Of(floods.Select(flood => Sample.Percentile(flood.Asked, 0.99)))
         );
-        if (!effort.IsGlance)
-            report.Add("signatures after the overload", "1/s", (await signer.LoadAsync(Signer.Many)).Rate, Limit);
+        if (effort.IsGlance)
+            return;
+
+        // A machine's speed swings by more between two minutes than an overload could leave behind.
+        var after = await signer.RoundsBesideBoundAsync();
+        var drift = Sample.Of(after.Bounds).Median / Sample.Of(before.Bounds).Median;
+        report.Add(
+            "signatures after the overload",
+            "1/s",
+            Sample.Of(after.Rounds.Select(round => round.Calls.PerSecond)),
+            "the rate before, at the machine's speed now",
+            Sample.Of(before.Rounds.Select(round => drift * round.Calls.PerSecond))
+        );
     }
 
     // What was turned away is as fresh as before, and is offered again in its turn.

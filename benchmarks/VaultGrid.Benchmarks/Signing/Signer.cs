@@ -47,13 +47,7 @@ internal sealed class Signer(Effort effort, SigningGrid grid, IVaultGrid door, C
     /// </summary>
     public async Task BesideBoundAsync(Report report, string name)
     {
-        var (rounds, bounds, bound) = (new List<Round>(), new List<double>(), new[] { RawRows.Approved(), RawRows.Approved() });
-        while (rounds.Count < effort.Rounds)
-        {
-            bounds.Add(Rate.Round(bound, effort.Round, out _));
-            rounds.Add(await RunAsync(Many, effort.Count(InRound)));
-        }
-
+        var (rounds, bounds) = await RoundsBesideBoundAsync();
         var (row, (rate, late)) = ($"{name}, {Many} callers", Figures(rounds));
         report.AddLimited(row, "1/s", rate, RawRows.Bound, Sample.Of(bounds));
         report.Add($"{row}, p99", "ms", late);
@@ -76,6 +70,19 @@ internal sealed class Signer(Effort effort, SigningGrid grid, IVaultGrid door, C
         var used = grid.ProcessorTimes().ToDictionary(part => part.Key, part => (part.Value - before[part.Key]).TotalMicroseconds / count);
         Parallel.For(0, count, at => requests[at].Verify(signatures[at]));
         return new Round(run, used);
+    }
+
+    /// <summary>Rounds of many callers, each behind a round of the cryptography alone, which shows the machine's speed.</summary>
+    public async Task<(List<Round> Rounds, List<double> Bounds)> RoundsBesideBoundAsync()
+    {
+        var (rounds, bounds, bound) = (new List<Round>(), new List<double>(), new[] { RawRows.Approved(), RawRows.Approved() });
+        while (rounds.Count < effort.Rounds)
+        {
+            bounds.Add(Rate.Round(bound, effort.Round, out _));
+            rounds.Add(await RunAsync(Many, effort.Count(InRound)));
+        }
+
+        return (rounds, bounds);
     }
 
     private static (Sample Rate, Sample Late) Figures(List<Round> rounds) =>

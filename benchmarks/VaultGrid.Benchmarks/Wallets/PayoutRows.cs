@@ -7,7 +7,7 @@ using VaultGrid.Crypto.Ethereum;
 namespace VaultGrid.Benchmarks;
 
 /// <summary>Payments without people on <see cref="PayingGrid"/>, over REST, each beside the bare signature of the same key.</summary>
-internal sealed class PayoutRows(Report report, Effort effort, PayingGrid grid, CancellationToken cancellationToken)
+internal sealed partial class PayoutRows(Report report, Effort effort, PayingGrid grid, CancellationToken cancellationToken)
 {
     public const string Processor = "payment, processor time of grid and database";
     public const string Flooded = "payments mined at four times the limit";
@@ -184,9 +184,11 @@ internal sealed class PayoutRows(Report report, Effort effort, PayingGrid grid, 
 
     private PaymentOrder NextOrder() => PayingGrid.Order($"payout-{Interlocked.Increment(ref _payments)}");
 
-    private async Task PayAsync(OwnCallPayer payer)
+    private Task PayAsync(OwnCallPayer payer) => PayAsync(payer, NextOrder());
+
+    private async Task PayAsync(OwnCallPayer payer, PaymentOrder order)
     {
-        if ((await payer.PayAsync(NextOrder(), cancellationToken)).Refusal is { } refusal)
+        if ((await payer.PayAsync(order, cancellationToken)).Refusal is { } refusal)
             throw new BenchmarkException($"a payment was refused: {refusal}");
     }
 
