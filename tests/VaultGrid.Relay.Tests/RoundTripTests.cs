@@ -74,6 +74,7 @@ public sealed class RoundTripTests(RelayFixture fixture) : IClassFixture<RelayFi
         [nameof(IVaultGrid.VerifyBackupAsync)] = async grid =>
             (await grid.VerifyBackupAsync(Node, Filled.Of<BackupTest>(), default).Value(), [Node, Filled.Of<BackupTest>()]),
         [nameof(IVaultGrid.GetHostsAsync)] = async grid => (await grid.GetHostsAsync(default).Value(), []),
+        [nameof(IVaultGrid.GetChecksAsync)] = async grid => (await grid.GetChecksAsync(default).Value(), []),
         [nameof(IVaultGrid.GetBackupsAsync)] = async grid => (await grid.GetBackupsAsync(Cluster, Key, default).Value(), [Cluster, Key]),
         [nameof(IVaultGrid.FreezeKeyAsync)] = async grid =>
         {

@@ -171,3 +171,84 @@ groups:
         expr: sum(increase(vaultgrid_session_aborts_total[15m])) > 10
         labels: { severity: warning }
         annotations: { summary: "Signing sessions keep failing" }
+
+  # These follow the checks of 'vaultgrid doctor', whose status is 0 ok, 1 unchecked, 2 warning or 3 failed.
+  - name: vaultgrid-checks
+    rules:
+      - alert: VaultGridChecksSilent
+        expr: count(vaultgrid_check_status{subject="the grid"} == 1) or absent(vaultgrid_check_status)
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: "The grid's checks don't run, so a standstill would raise no alert"
+          description: "Check that silos run and are scraped, and that the database answers. Then run 'vaultgrid doctor'."
+      - alert: VaultGridNoRelay
+        expr: absent(vaultgrid_relay_certificate_remaining_seconds)
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: "No relay reports, so callers may reach nobody"
+          description: "Start a relay, and have Prometheus scrape it."
+      - alert: VaultGridSiloMissing
+        expr: max by (subject) (vaultgrid_check_status{check="silos"}) >= 2
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "A silo is gone or silent: {{ $labels.subject }}"
+          description: "Start or restart that silo. Restart no other meanwhile."
+      - alert: VaultGridBlocksStopped
+        expr: max by (subject) (vaultgrid_check_status{check="blocks"}) >= 2
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: "No new block is seen on {{ $labels.subject }}"
+          description: "Mend or replace the blockchain nodes; 'vaultgrid doctor' says what they do. If the chain makes no empty blocks, set its BlocksOnDemand."
+      - alert: VaultGridPaymentOverdue
+        expr: max by (subject) (vaultgrid_check_status{check="payments"}) == 3
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: "Payments of {{ $labels.subject }} stand still"
+          description: "'vaultgrid doctor' names the oldest, and 'vaultgrid wallet status ACCOUNT ID' says what ends its wait."
+      - alert: VaultGridPaymentWaiting
+        expr: max by (subject) (vaultgrid_check_status{check="payments"}) == 2
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "A payment of {{ $labels.subject }} has waited for people or finality for six hours"
+          description: "'vaultgrid doctor' names it. Have it approved or rejected, or check the chain's finality."
+      - alert: VaultGridSweepsStopped
+        expr: max by (subject) (vaultgrid_check_status{check="sweeps"}) >= 2
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: "Deposits of {{ $labels.subject }} are not swept"
+          description: "Start the sweeper. 'vaultgrid wallet sweeps ACCOUNT' says what waits."
+      - alert: VaultGridWebhookBehind
+        expr: max by (subject) (vaultgrid_check_status{check="webhooks"}) >= 2
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: "Events don't reach {{ $labels.subject }}"
+          description: "Mend what 'vaultgrid webhook list' names, and run 'vaultgrid webhook resend NAME'."
+      - alert: VaultGridDiskFilling
+        expr: max by (subject) (vaultgrid_check_status{check="disks"}) == 2
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: "The disk of {{ $labels.subject }} is three quarters full, or will be full within 30 days"
+          description: "Enlarge the volume. 'vaultgrid doctor' says how much is left."
+      - alert: VaultGridDiskNearlyFull
+        expr: max by (subject) (vaultgrid_check_status{check="disks"}) == 3
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: "The disk of {{ $labels.subject }} is nearly full, or will be within 3 days"
+          description: "Enlarge the volume now. Payments stop while it is full, and then go on by themselves."
+      - alert: VaultGridCheckFailing
+        expr: max by (check, subject) (vaultgrid_check_status{check=~"wallet|deposits|jobs"}) >= 2
+        for: 30m
+        labels: { severity: warning }
+        annotations:
+          summary: "The check '{{ $labels.check }}' keeps finding fault with {{ $labels.subject }}"
+          description: "'vaultgrid doctor' gives the cause and the way out."

@@ -8,6 +8,7 @@ using VaultGrid.Grains.Clusters.Synchronisation;
 using VaultGrid.Grains.Custodies;
 using VaultGrid.Grains.Enclaves;
 using VaultGrid.Grains.Freezes;
+using VaultGrid.Grains.Hosts;
 using VaultGrid.Grains.Screenings;
 using VaultGrid.Grains.SharedKeys;
 using VaultGrid.Grains.Signing;
@@ -61,6 +62,7 @@ public static class GrainServices
         services.AddSingleton<SharedKeyDesk>();
         services.AddSingleton<SiteDirectory>();
         services.AddSingleton<SharedKeyInstruments>();
+        services.AddSingleton<HostSurvey>();
         AddCustodies(services);
         AddApprovals(services);
         AddWallet(services);
@@ -125,5 +127,7 @@ public static class GrainServices
         services.AddSingleton<AccountStores>();
         services.AddSingleton<KeyViews>();
         services.AddSingleton<AccountServices>();
+        services.AddSingleton<WalletMetrics>();
+        services.AddSingleton<PaymentTrail>();
     }
 }

@@ -42,7 +42,9 @@ internal static class GridMetrics
         // Npgsql names a pool by its connection string, which may hold a password. A process has one pool: only a connection's state tells
         // something.
         string[]? labels = instrument.Meter.Name == "Npgsql" ? ["db.client.connection.state"] : null;
-        if (instrument is Histogram<double> { Unit: "s" })
+
+        // The wallet waits for blocks, and brings its own buckets.
+        if (instrument is Histogram<double> { Unit: "s", Meter.Name: not "VaultGrid.Wallet" })
             return new ExplicitBucketHistogramConfiguration { Boundaries = Seconds, TagKeys = labels };
         return labels is null ? null : new MetricStreamConfiguration { TagKeys = labels };
     }

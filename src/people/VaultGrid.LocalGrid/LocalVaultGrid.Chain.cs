@@ -70,6 +70,8 @@ public sealed partial class LocalVaultGrid
 
         var settings = Chain.Settings();
         settings.PollInterval = TimeSpan.FromMilliseconds(250);
+        if (options.BlockTime is null)
+            settings.BlocksOnDemand = true;
         settings.Tokens[PlayMoney.Symbol] = new TokenSettings
         {
             Address = PlayMoney.Contract.Value.ToString(),

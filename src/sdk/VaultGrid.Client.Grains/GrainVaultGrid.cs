@@ -61,6 +61,10 @@ public sealed partial class GrainVaultGrid : IVaultGrid
         GrainDoor.AskAsync(() => _grains.GetGrain<IHostBridgeGrain>(IGridGrain.Key).GetHostsAsync(cancellationToken), Mapping.ToStatus);
 
     /// <inheritdoc/>
+    public Task<Outcome<GridChecks>> GetChecksAsync(CancellationToken cancellationToken) =>
+        GrainDoor.AskAsync(() => _grains.GetGrain<IHostBridgeGrain>(IGridGrain.Key).GetChecksAsync(cancellationToken), Mapping.ToStatus);
+
+    /// <inheritdoc/>
     public Task<Outcome<NodeStatus>> GetNodeAsync(NodeId node, CancellationToken cancellationToken) =>
         GrainDoor.AskAsync(() => Cluster(node.Cluster).GetNodeAsync(node, cancellationToken), Mapping.ToStatus);
 

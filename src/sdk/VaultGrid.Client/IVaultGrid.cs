@@ -26,6 +26,10 @@ public interface IVaultGrid
             new Refusal(RefusalCode.InputUnsupported, "this implementation of IVaultGrid doesn't tell of its machines")
         );
 
+    /// <summary>Has the grid check what should move and what should be there: blocks, payments, deposits, silos, disks.</summary>
+    Task<Outcome<GridChecks>> GetChecksAsync(CancellationToken cancellationToken) =>
+        Task.FromResult<Outcome<GridChecks>>(new Refusal(RefusalCode.InputUnsupported, "this implementation of IVaultGrid has no checks"));
+
     /// <summary>One node, asked now.</summary>
     Task<Outcome<NodeStatus>> GetNodeAsync(NodeId node, CancellationToken cancellationToken);
 

@@ -103,15 +103,8 @@ public sealed class DoctorMachineTests(DoctorGrid grid) : DoctorTest(grid)
                     },
                 }
         );
-        Grid.Relay.Change("GET /hosts", hosts => hosts["silos"]![0]!["disk"]!["freeBytes"] = 0);
 
-        await User.FindsAsync(
-            "disks",
-            "ok node 1/1:",
-            "warning node 1/2: 1024 MiB left of 8192",
-            "failed node 1/3: 1 MiB left",
-            "failed silo"
-        );
+        await User.FindsAsync("disks", "ok node 1/1:", "warning node 1/2: 1024 MiB left of 8192", "failed node 1/3: 1 MiB left");
     }
 
     [Fact]
@@ -159,18 +152,17 @@ public sealed class DoctorMachineTests(DoctorGrid grid) : DoctorTest(grid)
 
         checks.Has("versions", "warning node 1/3: version 0.2.0 beside", "ok this command line:", "ok the relay:", "ok silo");
         checks.Has("clocks", "unchecked node 1/3: too old a version");
-        checks.Has("disks", "unchecked node 1/3: too old a version");
     }
 
     [Fact]
     public async Task Older_relay_leaves_unchecked_what_it_has_no_route_for()
     {
-        foreach (var route in (string[])["GET /hosts", "GET /expiries", "GET /key-safety"])
+        foreach (var route in (string[])["GET /hosts", "GET /checks", "GET /expiries", "GET /key-safety"])
             Grid.Relay.Withhold(route, RefusalCode.ResourceUnknown);
 
         var checks = (await User.ExamineAsync("")).Sites[0];
 
-        foreach (var check in (string[])["expiries", "clocks", "disks", "versions", "hosts"])
+        foreach (var check in (string[])["expiries", "clocks", "disks", "payments", "versions", "hosts"])
             checks.Has(check, "unchecked the grid: too old a version");
         checks.Has("backups", "unchecked the keys: too old a version");
     }

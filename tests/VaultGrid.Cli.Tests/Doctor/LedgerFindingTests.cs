@@ -1,11 +1,10 @@
-using VaultGrid.Cli.Doctor.Checks;
 using VaultGrid.Cli.Guides.Steps;
 using VaultGrid.Client;
 using VaultGrid.Model;
 
 namespace VaultGrid.Cli.Tests.Doctor;
 
-/// <summary>What the doctor makes of a ledger, and whether a guide that has replaced node 1/3 waits for it.</summary>
+/// <summary>Whether a guide that has replaced node 1/3 waits for a ledger.</summary>
 public sealed class LedgerFindingTests
 {
     private static readonly NodeId Old = NodeId.Parse("1/1");
@@ -25,19 +24,14 @@ public sealed class LedgerFindingTests
     };
 
     [Theory]
-    [InlineData("sound", "Ok", "no holder lags", false)]
-    [InlineData("an old node lags", "Warning", "lags at node 1/1", false)]
-    [InlineData("the new node lags", "Warning", "lags at node 1/3", true)]
-    [InlineData("handing over", "Warning", "handed over", true)]
-    [InlineData("handing over elsewhere", "Warning", "handed over", false)]
-    [InlineData("refilling", "Warning", "3 of 10", true)]
-    [InlineData("no majority", "Failed", "start them", false)]
-    [InlineData("enclaves of 0.4.0", "Warning", "no ledger yet", false)]
-    public void Doctor_names_the_cause_and_a_guide_waits_for_what_passes(string state, string verdict, string cause, bool guideWaits)
-    {
-        var finding = Assert.Single(WalletCheck.Judge(new([Ledgers[state]], [])));
-
-        Assert.Equal((verdict, guideWaits), (finding.Verdict.ToString(), LedgerHandOver.IsUnderWay(Ledgers[state], [New])));
-        Assert.Contains(cause, finding.Cause, StringComparison.Ordinal);
-    }
+    [InlineData("sound", false)]
+    [InlineData("an old node lags", false)]
+    [InlineData("the new node lags", true)]
+    [InlineData("handing over", true)]
+    [InlineData("handing over elsewhere", false)]
+    [InlineData("refilling", true)]
+    [InlineData("no majority", false)]
+    [InlineData("enclaves of 0.4.0", false)]
+    public void Guide_waits_for_what_passes(string state, bool guideWaits) =>
+        Assert.Equal(guideWaits, LedgerHandOver.IsUnderWay(Ledgers[state], [New]));
 }

@@ -43,7 +43,7 @@ public sealed class UnreadBlocksTests : IDisposable
         var shown = (await user.TryAsync("vaultgrid wallet show own")).Output;
         Assert.Contains(words, shown, StringComparison.Ordinal);
         Assert.Contains($"vaultgrid wallet watch own --give-up-through {paid.BlockNumber}", shown, StringComparison.Ordinal);
-        await user.FindsAsync("deposits", $"warning chain eip155:31337: unread: {words}");
+        await user.FindsAsync("deposits", $"warning chain eip155:31337: unread: the receipts of block {paid.BlockNumber} can't be read");
 
         await ChecksNameAsync(user, node);
 

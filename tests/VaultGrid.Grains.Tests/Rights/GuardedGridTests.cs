@@ -25,10 +25,10 @@ public sealed class GuardedGridTests(GuardedGridTests.Customers customers) : ICl
 
     [Theory]
     [InlineData("client/stranger", "")]
-    [InlineData("client/nova", "ListRequests ListKeySafety ListKeyLimits ListExpiries List")]
+    [InlineData("client/nova", "GetChecks ListRequests ListKeySafety ListKeyLimits ListExpiries List")]
     [InlineData(
         "client/see",
-        "GetCluster GetNode GetRequest ListRequests ListKeys GetKey GetAccount AttestNode GetClusterRecords GetNodeState GetBackups FreezeKey GetFreezes ListKeySafety ListKeyLimits ListExpiries List Get GetEvidence GetCeremony GetSessionKey"
+        "GetCluster GetChecks GetNode GetRequest ListRequests ListKeys GetKey GetAccount AttestNode GetClusterRecords GetNodeState GetBackups FreezeKey GetFreezes ListKeySafety ListKeyLimits ListExpiries List Get GetEvidence GetCeremony GetSessionKey"
     )]
     [InlineData("client/file", "GetWrapKey Submit Approve Reject AddComparison")]
     [InlineData("client/execute", "Execute BackupKey Sign Evaluate")]

@@ -106,6 +106,12 @@ public sealed class AccountTests(WalletSite site) : WalletTests(site)
             (await nova.GetAccountAsync(account.Name, Cancellation)).Refusal
         );
 
+        // The grid's own checks tell of an account's chain, and of nothing to whom sees no account.
+        var chain = (await Site.Site.As("client/see").GetChecksAsync(Cancellation)).Value.Findings;
+        Assert.Contains(chain, finding => finding.Check == "blocks");
+        Assert.All(chain, finding => Assert.NotNull(finding.Account));
+        Assert.Empty((await Site.Site.As("client/nova").GetChecksAsync(Cancellation)).Value.Findings);
+
         async Task<string> OpenToAsync(string caller)
         {
             var (wallet, passed) = (Site.Site.As(caller).Wallet, new List<string>());

@@ -26,7 +26,9 @@ public sealed partial class MetricsTests(WatchedGrid watched)
             .SelectMany(expression => Metric().Matches(expression).Select(match => match.Value))
             .ToHashSet(StringComparer.Ordinal);
         Assert.True(named.Count >= 18, $"the dashboard names only {string.Join(", ", named)}");
-        Assert.Empty(named.Except(there));
+
+        // This grid has no totals, and a histogram appears with its first payment.
+        Assert.Equal(["vaultgrid_limits_used", "vaultgrid_payments_mined_duration_seconds_bucket"], named.Except(there).Order());
     }
 
     [Fact]
@@ -39,6 +41,18 @@ public sealed partial class MetricsTests(WatchedGrid watched)
         Assert.Equal(
             ["vaultgrid_limits_used", "vaultgrid_site_reachable", "vaultgrid_session_aborts_total"],
             named.Except(await NamesAfterFirstLooksAsync())
+        );
+    }
+
+    [Fact]
+    public async Task Every_check_is_in_the_metric_and_has_an_alert()
+    {
+        var rules = await File.ReadAllTextAsync(Repository.PathOf("silo-config", "prometheus", "alerts.yaml"), Token);
+        var alerted = CheckLabel().Matches(rules).SelectMany(match => match.Groups[1].Value.Split('|')).ToHashSet();
+        var checks = (await watched.Grid.Client.GetChecksAsync(Token)).Value.Findings.Select(finding => finding.Check).ToHashSet();
+        Assert.Equal(checks.Order(), alerted.Order());
+        await Wait.UntilAsync("the metric has every check", async () =>
+            checks.SetEquals(CheckLabel().Matches(await FetchAsync()).Select(match => match.Groups[1].Value))
         );
     }
 
@@ -112,6 +126,9 @@ public sealed partial class MetricsTests(WatchedGrid watched)
 
     [GeneratedRegex("(vaultgrid|http|dotnet|kestrel)_[a-z_]+")]
     private static partial Regex Metric();
+
+    [GeneratedRegex("check=~?\"([a-z|]+)\"")]
+    private static partial Regex CheckLabel();
 
     // The silo's first looks at what expires and at a new key's safety follow by some seconds.
     private async Task<HashSet<string>> NamesAfterFirstLooksAsync()

@@ -36,7 +36,11 @@ public class WatchedGrid : IAsyncLifetime
             Nodes = 2,
             Collector = Collector.Address,
             MetricsPort = Metrics.Port,
-            Settings = new Dictionary<string, string>(_options.Settings) { ["VaultGrid:Grains:SafetyEvery"] = "00:00:01" },
+            Settings = new Dictionary<string, string>(_options.Settings)
+            {
+                ["VaultGrid:Grains:SafetyEvery"] = "00:00:01",
+                ["VaultGrid:Grains:HealthEvery"] = "00:00:01",
+            },
         };
         Grid = await LocalVaultGrid.BringUpAsync(
             options,

@@ -216,6 +216,9 @@ internal sealed class MemoryGrid(string authorities) : IVaultGridProvider
         public Task<Outcome<GridHosts>> GetHostsAsync(CancellationToken cancellationToken) =>
             grid.ReplyAsync<GridHosts>(caller, [], cancellationToken);
 
+        public Task<Outcome<GridChecks>> GetChecksAsync(CancellationToken cancellationToken) =>
+            grid.ReplyAsync<GridChecks>(caller, [], cancellationToken);
+
         public Task<Outcome<KeyFreezes>> FreezeKeyAsync(
             ClusterId cluster,
             Hash256 key,

@@ -11,6 +11,7 @@ internal sealed class CountedDesk
 
     private readonly Scene _scene;
     private readonly GridMeter _meter;
+    private readonly List<WalletAccountStatus> _quiet = [];
     private PlainSigner _signer = null!;
     private OwnCallPayer _payer = null!;
     private Sweeper _sweeper = null!;
@@ -60,8 +61,22 @@ internal sealed class CountedDesk
     /// <summary>Opens accounts that pay nothing.</summary>
     public async Task OpenAccountsAsync(int count)
     {
-        foreach (var number in Enumerable.Range(100, count))
-            await Desk.OpenAsync(new Account($"quiet-{number}", Chain, number));
+        foreach (var number in Enumerable.Range(100 + _quiet.Count, count))
+            _quiet.Add(await Desk.OpenAsync(new Account($"quiet-{number}", Chain, number)));
+    }
+
+    /// <summary>Counts an idle minute with so many accounts. Each tenth has just paid, so it still watches for a reorganisation.</summary>
+    public async Task<Cost> CountIdleAsync(int accounts)
+    {
+        await OpenAccountsAsync(accounts - Desk.Accounts.Count - _quiet.Count);
+        foreach (var account in _quiet.Where((_, place) => place % 10 == 0))
+        {
+            Chain.Ledger.Pay(account.Address, Chain.Coin.Units(1));
+            await World.SleepAsync(SimulatedChain.BlockSeconds);
+            await PayAsync(await OwnCallPayer.OpenAsync(Desk.Grid, Desk.Backend, account.Name, Desk.Verifier, default).OrSetback());
+        }
+
+        return new Cost(Cost.IdleMinute, 1, await CountIdleMinuteAsync(), new Tally());
     }
 
     /// <summary>Changes the database while no silo runs, warms a new silo up, and counts each operation.</summary>
@@ -71,10 +86,7 @@ internal sealed class CountedDesk
         await _scene.Estate.Home.RestartAsync(change);
         await WarmUpAsync();
         var addresses = await IssueAsync(Times);
-
-        // The audit log has its checkpoint up to a minute after the work.
-        await _meter.UntilWholeMinuteAsync();
-        var idle = await _meter.CountAsync(() => Task.CompletedTask);
+        var idle = await CountIdleMinuteAsync();
         List<Cost> costs = [];
         if (!Desk.IsScreened)
             await AddAsync("signature", Times, () => OneInEachBlockAsync(_ => SignAsync()));
@@ -97,6 +109,15 @@ internal sealed class CountedDesk
                 throw new SetbackException($"{operation}: the webhook got {end} {busy.Of(Measure.Posts, end)} times, not {times}");
             costs.Add(new Cost(operation, times, busy, idle));
         }
+    }
+
+    // The audit log has its checkpoint up to a minute after the work, and polls slow down for as long.
+    private async Task<Tally> CountIdleMinuteAsync()
+    {
+        await World.SleepAsync(SecondsToFinal);
+        await _meter.UntilWholeMinuteAsync();
+        await _meter.UntilWholeMinuteAsync();
+        return await _meter.CountAsync(() => Task.CompletedTask);
     }
 
     // Blocked and refused at the account and at a customer's address, and frozen before and after a sweep.
@@ -153,7 +174,9 @@ internal sealed class CountedDesk
             throw new SetbackException(refusal.ToString());
     }
 
-    private async Task PayAsync()
+    private Task PayAsync() => PayAsync(_payer);
+
+    private async Task PayAsync(OwnCallPayer payer)
     {
         var order = new PaymentOrder
         {
@@ -162,7 +185,7 @@ internal sealed class CountedDesk
             Amount = "0.001",
             Unlisted = true,
         };
-        await _payer.PayAsync(order, default).OrSetback();
+        await payer.PayAsync(order, default).OrSetback();
     }
 
     private Task DepositAsync(string address)

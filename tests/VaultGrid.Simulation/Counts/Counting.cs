@@ -10,6 +10,8 @@ internal static class Counting
 {
     public const string Argument = "--counts";
 
+    private const int ManyAccounts = 200;
+
     private static readonly (string Name, Setup Setup)[] Setups =
     [
         ("Under a total", Setup.Parse("evm+treasury+total")),
@@ -49,5 +51,7 @@ internal static class Counting
         var many = await desk.CountAsync(() => StoredRows.Multiply(database));
         report.Table.AddRange(CountTable.Totals($"{name}, beside ten times the rows", many));
         report.Faults.AddRange(few.Zip(many, Growth.Between).SelectMany(grown => grown).Select(growth => $"{name}, {growth}"));
+        if (!scene.Business.Desk.IsScreened)
+            report.Table.AddRange(CountTable.Totals($"{name}, with {ManyAccounts} accounts", [await desk.CountIdleAsync(ManyAccounts)]));
     }
 }

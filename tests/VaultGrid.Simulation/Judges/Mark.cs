@@ -22,6 +22,7 @@ internal enum Mark
     Delayed,
     Blocked,
     StandstillAlarm,
+    OverdueTold,
     GapFilled,
     DepositCredited,
     DepositHeld,

@@ -70,6 +70,9 @@ internal enum Promise
     /// <summary>An alarm names a payment that was signed, or keeps its place, and blocks a due one.</summary>
     StandstillRaisesAlarm,
 
+    /// <summary>While a payment or a deposit is overdue, one of the grid's own checks is not ok.</summary>
+    OverdueFailsCheck,
+
     /// <summary>Every node is a member, every holder has its share, and no lost share counts.</summary>
     GridIsMended,
     KeySigns,

@@ -30,6 +30,7 @@ internal static class Lull
             return;
         }
 
+        await business.Overdue.DemandForUnapprovedAsync();
         var judge = business.Progress;
         if (absent > 0 || dice.OneIn(2))
         {

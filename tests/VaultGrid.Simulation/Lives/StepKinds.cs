@@ -97,6 +97,7 @@ internal static class StepKinds
         AtChainNode("chain-node-stalls", "takes no more blocks", (node, on) => node.IsStalled = on),
         new("wrong-answer", 4, HasWallet, (scene, dice) => ChainMishaps.AnswerWrongly(scene, scene.SomeChain(dice).Ledger, dice)),
         new("misread-deposits", 2, setup => setup.IsWholeDesk && setup.Has(Feature.Evm), ChainMishaps.MisreadDepositsAsync),
+        new("long-outage", 1, IsWholeDesk, ChainMishaps.LongOutageAsync) { RunsAlone = true },
     ];
 
     public static IReadOnlyList<StepKind> Work { get; } = [.. KeyWork, .. Troubling(Part.Grid, KeyChanges), .. DeskWork];

@@ -65,23 +65,14 @@ internal sealed class WalletOperator(Business business)
             );
     }
 
-    /// <summary>Reads what <c>doctor</c> reads for its checks "wallet" and "deposits".</summary>
+    /// <summary>Reads the grid's own checks of the wallet, as <c>doctor</c> does.</summary>
     public async Task DemandHealthyAsync()
     {
-        var ledgers = await Wallet.GetLedgersAsync(default).OrSetback();
-        Setbacks.Unless(ledgers.Lacks is [], string.Join("; ", ledgers.Lacks));
-        foreach (var ledger in ledgers.Accounts)
-        {
-            var isSound = ledger is { Refill: null, Waits: null, Lagging: [], IsHandedOver: true };
-            Setbacks.Unless(isSound, $"{ledger}, lagging at [{string.Join(", ", ledger.Lagging)}]");
-        }
-
-        foreach (var account in Desk.Accounts)
-        {
-            var alarm = (await Wallet.GetAccountAsync(account.Name, default).OrSetback()).StandstillAlarm;
-            Setbacks.Unless(alarm is null, alarm!);
-        }
-
+        var checks = await Desk.Grid.GetChecksAsync(default).OrSetback();
+        var faults = checks
+            .Findings.Where(finding => finding is { Status: not "ok", Check: "wallet" or "blocks" or "payments" or "silos" })
+            .ToList();
+        Setbacks.Unless(faults is [], string.Join("; ", faults.Select(fault => $"{fault.Subject}: {fault.Cause}")));
         foreach (var account in Desk.HotAccounts)
         {
             var watch = await Wallet.GetWatchAsync(account.Name, default).OrSetback();

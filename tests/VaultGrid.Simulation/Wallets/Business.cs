@@ -19,6 +19,7 @@ internal sealed class Business
         Judge = new ChainJudge(scene, desk);
         DepositJudge = new DepositJudge(this);
         Progress = new ProgressJudge(this);
+        Overdue = new OverdueJudge(desk, Withdrawals);
         DatabaseAlarms = new DatabaseAlarmJudge(this);
         desk.Estate.HomeForgets += DatabaseAlarms.OnGoingBack;
         Books.Cleared += Reviews.JudgeClearance;
@@ -53,6 +54,8 @@ internal sealed class Business
     public DepositJudge DepositJudge { get; }
 
     public ProgressJudge Progress { get; }
+
+    public OverdueJudge Overdue { get; }
 
     public DatabaseAlarmJudge DatabaseAlarms { get; }
 

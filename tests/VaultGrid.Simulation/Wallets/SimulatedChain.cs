@@ -59,6 +59,9 @@ internal sealed class SimulatedChain
 
     public Asset Coin => Assets[0];
 
+    /// <summary>True while nobody mines.</summary>
+    public bool IsHalted { get; set; }
+
     public bool IsBitcoin => Ledger is MemoryBitcoin;
 
     public string Name => IsBitcoin ? "bitcoin" : "chain";
@@ -105,6 +108,8 @@ internal sealed class SimulatedChain
         while (true)
         {
             await _world.SleepAsync(BlockSeconds);
+            if (IsHalted)
+                continue;
             Ledger.Mine();
             _world.Trace.Call($"block {Ledger.Height}");
             afterBlock();

@@ -30,7 +30,7 @@ step('a stopped watcher needs somebody, and its page says what to do', async () 
   await chain('evm_setIntervalMining', 1);
   await until(`${ACCOUNT}/watch`, watch => watch.alarm);
   await open('');
-  await follow('The watcher of eip155:31337 has stopped');
+  await follow('eip155:31337: the chain has lost the blocks');
 
   // The chain's accounts share the watcher, and the link leads to one of them.
   const [, account] = /wallet\/(\w+)\/deposits/.exec(page.url());
@@ -39,9 +39,11 @@ step('a stopped watcher needs somebody, and its page says what to do', async () 
 
 step('an account that waits for its ledger needs somebody, and its page says why', async () => {
   const ledger = { ...(await rest(`${ACCOUNT}/ledger`)), waits: 'it lacks most holders' };
-  await answering({ [`GET ${ACCOUNT}/ledger`]: ledger }, async () => {
+  const { account, waits: cause } = ledger;
+  const findings = [{ check: 'wallet', status: 'failed', subject: `account ${account}`, account, cause, wayOut: 'wait' }];
+  await answering({ [`GET ${ACCOUNT}/ledger`]: ledger, 'GET /v1/checks': { findings } }, async () => {
     await open('');
-    await follow('pays nothing now');
+    await follow(cause);
     await sees('This account pays nothing now. It lacks most holders');
   });
 });

@@ -57,11 +57,7 @@ internal sealed class NodeSet : IDisposable
     public async Task<Outcome<Poll<T>>> GatherAsync<T>(Func<RpcNode, Task<T>> question, CancellationToken cancellationToken)
         where T : notnull
     {
-        var poll = await PollAsync(
-            question,
-            (heard, open) => heard.Agreed(value => value) is not null || heard.IsAllHeard(open),
-            cancellationToken
-        );
+        var poll = await PollAsync(question, IsGathered, cancellationToken);
         return poll.HasQuorum ? poll : poll.Agreed(value => value)?.Refusal ?? poll.Failure(_ => 0);
     }
 
@@ -91,6 +87,13 @@ internal sealed class NodeSet : IDisposable
         );
     }
 
+    /// <summary>The height that a quorum names, with one call to each node. A syncing node counts too, so this is only a hint.</summary>
+    public async Task<Outcome<ulong>> GlimpseHeightAsync(Func<RpcNode, Task<ulong>> question, CancellationToken cancellationToken)
+    {
+        var poll = await PollAsync(question, _standings.IdentifyAsync, IsGathered, cancellationToken);
+        return poll.HasQuorum ? poll.AtLeast(height => height) : poll.Failure(_ => 0);
+    }
+
     /// <summary>Asks one node after the other, for an answer that proves itself. Each call begins with another node.</summary>
     public async Task<Outcome<T>> AnyAsync<T>(Func<RpcNode, Task<T>> question, CancellationToken cancellationToken)
         where T : notnull
@@ -111,15 +114,33 @@ internal sealed class NodeSet : IDisposable
     /// <summary>
     /// Asks all nodes, and listens until <paramref name="isEnough"/> says so of what was heard and who is still to answer.
     /// </summary>
-    public async Task<Poll<T>> PollAsync<T>(
+    public Task<Poll<T>> PollAsync<T>(
         Func<RpcNode, Task<T>> question,
+        Func<Poll<T>, IEnumerable<RpcNode>, bool> isEnough,
+        CancellationToken cancellationToken
+    )
+        where T : notnull => PollAsync(question, _standings.AdmitAsync, isEnough, cancellationToken);
+
+    public void Dispose()
+    {
+        _http.Dispose();
+        foreach (var node in _nodes)
+            node.Dispose();
+    }
+
+    private static bool IsGathered<T>(Poll<T> heard, IEnumerable<RpcNode> open)
+        where T : notnull => heard.Agreed(value => value) is not null || heard.IsAllHeard(open);
+
+    private async Task<Poll<T>> PollAsync<T>(
+        Func<RpcNode, Task<T>> question,
+        Func<RpcNode, Task> admit,
         Func<Poll<T>, IEnumerable<RpcNode>, bool> isEnough,
         CancellationToken cancellationToken
     )
         where T : notnull
     {
         // On the thread pool, because a slow node may outlive the grain that asked.
-        var open = _nodes.ToDictionary(node => Task.Run(() => AskAsync(node, _standings.AdmitAsync, question), cancellationToken));
+        var open = _nodes.ToDictionary(node => Task.Run(() => AskAsync(node, admit, question), cancellationToken));
         var poll = new Poll<T>(Quorum);
         do
         {
@@ -128,13 +149,6 @@ internal sealed class NodeSet : IDisposable
             open.Remove(answered);
         } while (open.Count > 0 && !isEnough(poll, open.Values));
         return poll;
-    }
-
-    public void Dispose()
-    {
-        _http.Dispose();
-        foreach (var node in _nodes)
-            node.Dispose();
     }
 
     private static SocketsHttpHandler OwnHandler(ChainSettings settings) =>

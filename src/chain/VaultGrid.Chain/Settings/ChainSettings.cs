@@ -42,6 +42,10 @@ public sealed partial class ChainSettings
     /// <summary>How often the wallet reconciles each watched account, counted from midnight in UTC. With zero, only on demand.</summary>
     public TimeSpan ReconcileEvery { get; set; } = TimeSpan.FromDays(1);
 
+    /// <summary>True for a chain that makes no block without a transaction. A pause between its blocks is then no fault.</summary>
+    /// <value>False.</value>
+    public bool? BlocksOnDemand { get; set; }
+
     /// <summary>By how many blocks the nodes of a quorum may be apart.</summary>
     public int MaxLag { get; set; } = 16;
 

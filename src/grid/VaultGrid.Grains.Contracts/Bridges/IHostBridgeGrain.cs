@@ -7,4 +7,8 @@ public interface IHostBridgeGrain : IGrainWithStringKey
     /// <summary>Asks every active silo and every attached enclave. One that doesn't answer is listed with the reason.</summary>
     [Alias("hosts")]
     Task<Answer<HostsReport>> GetHostsAsync(CancellationToken cancellationToken);
+
+    /// <summary>Runs the grid's checks of itself.</summary>
+    [Alias("checks")]
+    Task<Answer<ChecksReport>> GetChecksAsync(CancellationToken cancellationToken);
 }

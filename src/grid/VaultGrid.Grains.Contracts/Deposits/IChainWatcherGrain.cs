@@ -8,6 +8,10 @@ public interface IChainWatcherGrain : IGrainWithStringKey
     [Alias("wake")]
     Task<Answer<WatchReport>> WakeAsync(CancellationToken cancellationToken);
 
+    /// <summary>The same for a routine look, which leaves an idle watcher idle: its final block may then be a minute old.</summary>
+    [Alias("report")]
+    Task<Answer<WatchReport>> ReportAsync(CancellationToken cancellationToken);
+
     /// <summary>Watches an account's own addresses from now on, and reads the blocks from a height on again if one is given.</summary>
     [Alias("watch")]
     Task<Answer<WatchReport>> WatchAsync(WalletAccount account, ulong? rescanFrom, CancellationToken cancellationToken);

@@ -30,6 +30,10 @@ public sealed record HostReport([property: Id(0)] string Name)
     /// <summary>Why it said nothing.</summary>
     [Id(5)]
     public Refused? Problem { get; init; }
+
+    /// <summary>A silo's background jobs that have not succeeded for too long.</summary>
+    [Id(6)]
+    public ImmutableList<string>? StalledJobs { get; init; }
 }
 
 /// <summary>The room on a volume.</summary>

@@ -74,6 +74,10 @@ public interface IWalletAccountGrain : IGrainWithStringKey
     [Alias("wake")]
     Task WakeAsync(string? payment, CancellationToken cancellationToken);
 
+    /// <summary>Goes on with its payments, and reloads the account unless it has the version that the caller found stored.</summary>
+    [Alias("resume")]
+    Task ResumeAsync(long storedVersion, CancellationToken cancellationToken);
+
     /// <summary>Searches its chain, and lists the strangers that nobody has explained.</summary>
     [Alias("strangers")]
     Task<Answer<WalletPage<StrangerReport>>> ListStrangersAsync(string? after, int limit, CancellationToken cancellationToken);

@@ -19,6 +19,9 @@ internal sealed partial class AuditLogGrain(IAuditStore store, TimeProvider time
     private readonly Dictionary<Hash256, (ulong Number, ulong Position)> _merged = [];
     private ClusterId _cluster;
     private ulong _size;
+
+    // The log as the last merge read it, unless that merge has added to it since.
+    private StoredAuditLog? _unchanged;
     private DateTimeOffset _checkpointed = DateTimeOffset.MinValue;
     private string _lastFindings = "";
 
@@ -36,7 +39,7 @@ internal sealed partial class AuditLogGrain(IAuditStore store, TimeProvider time
     {
         var trees = new Dictionary<NodeId, Checkpoint>();
         await MergeAsync(trees, cancellationToken);
-        var log = await store.LoadAsync(_cluster, cancellationToken);
+        var log = _unchanged ?? await store.LoadAsync(_cluster, cancellationToken);
         Tell(log);
         await CheckpointAsync(log, trees, cancellationToken);
         return new AuditLogReport(
@@ -52,6 +55,7 @@ internal sealed partial class AuditLogGrain(IAuditStore store, TimeProvider time
     {
         var nodes = (await GrainFactory.GetGrain<IGridGrain>(IGridGrain.Key).GetNodesAsync(cancellationToken)).Of(_cluster);
         var ended = new Dictionary<NodeId, LogStanding>();
+        _unchanged = null;
         for (var round = 0; round < RoundsAtOnce && ended.Count < nodes.Length; round++)
         {
             var log = await store.LoadAsync(_cluster, cancellationToken);
@@ -86,6 +90,7 @@ internal sealed partial class AuditLogGrain(IAuditStore store, TimeProvider time
                 foreach (var (chain, end) in merge.Ends)
                     _merged.TryAdd(chain, end);
             _size = merge.Size;
+            _unchanged = merge.HasNews ? null : log;
             if (isReplayed && merge.Size == log.Size)
                 return new AuditProgress([.. nodes.Select(node => new LogProgress(node, LogStanding.Silent))]);
         }

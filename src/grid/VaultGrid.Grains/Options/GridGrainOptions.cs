@@ -26,6 +26,11 @@ public sealed class GridGrainOptions
     [Range(typeof(TimeSpan), "00:00:00.100", "01:00:00")]
     public TimeSpan SafetyEvery { get; set; } = TimeSpan.FromSeconds(30);
 
+    /// <summary>How often the grid's checks of itself run for the metrics.</summary>
+    /// <value>30 seconds</value>
+    [Range(typeof(TimeSpan), "00:00:00.100", "01:00:00")]
+    public TimeSpan HealthEvery { get; set; } = TimeSpan.FromSeconds(30);
+
     /// <summary>So many calls may be under way in one enclave; more are refused.</summary>
     /// <value>256</value>
     [Range(1, 65_536)]

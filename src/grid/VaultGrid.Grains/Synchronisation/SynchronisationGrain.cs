@@ -20,6 +20,7 @@ internal sealed partial class SynchronisationGrain(
     ILogger<SynchronisationGrain> logger
 ) : Grain, ISynchronisationGrain, IRemindable
 {
+    private const int ChecksBetweenIdlePulls = 2;
     private const string Watch = "watch";
     private const int SettledAtOnce = 500;
     private static readonly TimeSpan ReminderPeriod = TimeSpan.FromMinutes(1);
@@ -30,6 +31,8 @@ internal sealed partial class SynchronisationGrain(
     private IGrainTimer? _timer;
     private string _lastProblems = "";
     private bool _pulling;
+    private long _checksUntilPull;
+    private ulong _auditSize;
     private DateTimeOffset _settled = DateTimeOffset.MinValue;
     private DateTimeOffset _askedSites = DateTimeOffset.MinValue;
 
@@ -133,12 +136,14 @@ internal sealed partial class SynchronisationGrain(
     // Not waited for either: behind a busy cluster's log there may be much to take in.
     private async Task PullAuditAsync()
     {
-        if (_pulling)
+        if (_pulling || _checksUntilPull-- > 0)
             return;
         _pulling = true;
         try
         {
-            await GrainFactory.GetGrain<IAuditLogGrain>(_cluster.ToString()).PullAsync(CancellationToken.None);
+            var log = await GrainFactory.GetGrain<IAuditLogGrain>(_cluster.ToString()).PullAsync(CancellationToken.None);
+            _checksUntilPull = log.Size == _auditSize ? ChecksBetweenIdlePulls : 0;
+            _auditSize = log.Size;
         }
         catch (SiloUnavailableException)
         {

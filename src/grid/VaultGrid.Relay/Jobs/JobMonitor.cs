@@ -6,6 +6,8 @@ namespace VaultGrid.Relay;
 /// <summary>Exports the time since each job's last success, which grows whether the job fails or hangs.</summary>
 public sealed class JobMonitor
 {
+    private static readonly TimeSpan Grace = TimeSpan.FromMinutes(2);
+
     private readonly ConcurrentDictionary<string, JobHealth> _jobs = [];
     private readonly TimeProvider _time;
     private readonly ILogger<JobMonitor> _logger;
@@ -27,6 +29,10 @@ public sealed class JobMonitor
             "The delay between a job's runs."
         );
     }
+
+    /// <summary>The jobs that have missed two runs and some minutes, in order of name.</summary>
+    public IEnumerable<string> Stalled =>
+        _jobs.Where(job => job.Value.SinceSuccess > (2 * job.Value.Interval) + Grace).Select(job => job.Key).Order(StringComparer.Ordinal);
 
     /// <summary>Adds a job to the metrics. Its loop passes every run through the returned object.</summary>
     public JobHealth Track(string name, TimeSpan interval) => _jobs[name] = new JobHealth(name, interval, _time, _logger);

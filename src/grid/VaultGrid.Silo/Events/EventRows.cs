@@ -33,7 +33,10 @@ internal static class EventRows
             ("@version", news.Version),
             ("@occurred", news.Time.UtcTicks),
             ("@record", (news.Body.Request is { } request ? serializer.Serialize(request) : serializer.Serialize(news.Body)).ToArray())
-        );
+        ) with
+        {
+            IsNews = true,
+        };
 
     public static string NewId() => $"{IdPrefix}{RandomIds.Next():N}";
 

@@ -9,7 +9,8 @@ namespace VaultGrid.Silo.Events;
 /// Reads the feed. A page is chosen by its rows' short columns, and only the chosen records are read. Positions have no gaps, and the
 /// oldest row serves only as the cursor before all others.
 /// </summary>
-internal sealed class EventStore(ISqlTables tables, IGrainStorageSerializer serializer, TimeProvider time) : IEventStore
+internal sealed class EventStore(ISqlTables tables, IGrainStorageSerializer serializer, TimeProvider time, FeedPulse? pulse = null)
+    : IEventStore
 {
     // A call passes over so many events at most; its cursor lets the next go on.
     private const int MostScanned = 50_000;
@@ -35,7 +36,7 @@ internal sealed class EventStore(ISqlTables tables, IGrainStorageSerializer seri
 
     private Grouped<long, FeedEvent?>? _finding;
 
-    public FeedHead Head { get; } = new(tables, time);
+    public FeedHead Head { get; } = new(tables, pulse ?? new(time), time);
 
     private Grouped<long, FeedEvent?> Finding => LazyInitializer.EnsureInitialized(ref _finding, () => new(time, FindAllAsync));
 

@@ -6,17 +6,19 @@ namespace VaultGrid.Silo.Events;
 internal sealed class FeedHead
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan IdlePollInterval = TimeSpan.FromSeconds(2);
 
+    private readonly FeedPulse _pulse;
     private readonly TimeProvider _time;
     private readonly Grouped<Done, long> _newest;
     private readonly SharedCall<long> _poll = new() { OnThreadPool = true };
     private volatile bool _wasRead;
 
-    public FeedHead(ISqlTables tables, TimeProvider time)
+    public FeedHead(ISqlTables tables, FeedPulse pulse, TimeProvider time)
     {
         // Where writes commit in order, they are numbered as they come.
         var query = new SqlStatement(tables.OrdersWrites ? "SELECT max(position) FROM event_feed" : "SELECT number_events()");
-        _time = time;
+        (_pulse, _time) = (pulse, time);
         _newest = new(time, async askers =>
         {
             var position = (await tables.ListAsync(query, row => row.GetInt64(0), CancellationToken.None))[0];
@@ -45,10 +47,17 @@ internal sealed class FeedHead
     /// <summary>Waits until the feed goes on behind a position. False if the time runs out first.</summary>
     public async Task<bool> WaitBeyondAsync(long position, TimeSpan timeout, CancellationToken cancellationToken)
     {
-        for (var started = _time.GetTimestamp(); _time.GetElapsedTime(started) < timeout; )
+        for (var started = _time.GetTimestamp(); timeout - _time.GetElapsedTime(started) is { Ticks: > 0 } left; )
         {
-            if (await _poll.RunAsync(PollAsync, Freshness.InFlight).WaitAsync(cancellationToken) != position)
-                return true;
+            var polling = _poll.RunAsync(PollAsync, Freshness.InFlight);
+            await ((Task)polling).WaitAsync(left, _time, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            cancellationToken.ThrowIfCancellationRequested();
+            if (!polling.IsCompleted)
+                break;
+            if (await polling == position)
+                continue;
+            _pulse.Beat();
+            return true;
         }
 
         return false;
@@ -57,6 +66,7 @@ internal sealed class FeedHead
     private async Task<long> PollAsync()
     {
         await Task.Delay(PollInterval, _time);
+        await _pulse.PauseAsync(PollInterval, IdlePollInterval, CancellationToken.None);
         return await _newest.AskAsync(default);
     }
 }

@@ -1,14 +1,16 @@
 using Orleans.Storage;
 using VaultGrid.Grains;
 using VaultGrid.Grains.Approvals;
+using VaultGrid.Silo.Events;
 using VaultGrid.Silo.Storage;
 
 namespace VaultGrid.Silo.History;
 
 /// <summary>The request history: one row for each request, and the number of signatures of each key.</summary>
-internal sealed class RequestHistory(IHistoryTables tables, IGrainStorageSerializer serializer, TimeProvider time) : IRequestHistory
+internal sealed class RequestHistory(IHistoryTables tables, IGrainStorageSerializer serializer, TimeProvider time, FeedPulse? pulse = null)
+    : IRequestHistory
 {
-    private readonly RequestWriter _writer = new(tables, serializer, time);
+    private readonly RequestWriter _writer = new(tables, serializer, pulse, time);
 
     public async ValueTask<RequestRecord> FindAsync(RequestId request, CancellationToken cancellationToken) =>
         (await tables.FindRowAsync(request.Value, cancellationToken))?.ToRecord(serializer) ?? RequestRecord.None;

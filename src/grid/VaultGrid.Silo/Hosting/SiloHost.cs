@@ -2,6 +2,7 @@ using System.Net;
 using VaultGrid.Grains;
 using VaultGrid.Grains.Enclaves;
 using VaultGrid.Grains.Hosts;
+using VaultGrid.Grains.Wallets;
 using VaultGrid.Relay;
 using VaultGrid.Silo.Attachment;
 using VaultGrid.Silo.Engine;
@@ -135,6 +136,7 @@ internal static class SiloHost
         // So does whoever still waited for a grain when the silo stopped: that is no error of the silo's.
         builder.Logging.AddFilter("Orleans.Messaging", level => level >= LogLevel.Warning && !isStopping());
         builder.Logging.AddFilter(typeof(LifeNotices).FullName, LogLevel.Information);
+        builder.Logging.AddFilter(typeof(PaymentTrail).FullName, LogLevel.Information);
         ServerProgram.AddLogging(builder);
     }
 
@@ -163,6 +165,10 @@ internal static class SiloHost
         services.AddSingleton<ExpiryInstruments>().AddJobs<ExpiryWatch>();
         services.AddSingleton<ScreeningInstruments>();
         services.AddSingleton<SafetyInstruments>().AddSingleton<LimitInstruments>().AddJobs<SafetyWatch>();
+        services.AddJobs<CheckWatch>();
+
+        // The wallet's counters exist before the first payment.
+        services.AddHostedService(provider => provider.GetRequiredService<WalletMetrics>());
         WalletComposition.Add(services, builder.Configuration);
         services.AddJobs<JournalRetention>(options.Storage.KeepJournals);
         WebhookComposition.Add(services, builder.Configuration, options, config);

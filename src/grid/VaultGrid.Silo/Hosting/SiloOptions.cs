@@ -44,6 +44,10 @@ public sealed class StorageOptions
     /// <value>None.</value>
     public string? RelayRole { get; set; }
 
+    /// <summary>For <c>postgres</c>, the GiB to which the database can grow. No query tells how large the server's disk is.</summary>
+    /// <value>None: the check <c>disks</c> leaves the database out.</value>
+    public double? DatabaseGiB { get; set; }
+
     /// <summary>
     /// How long requests stay in the history after they expired, such as <c>365.00:00:00</c>; the audit log keeps what was signed, and who
     /// approved it.

@@ -28,6 +28,8 @@ internal static class SiloOptionsCheck
                 $"VaultGrid:Storage:KeepJournals is 1 to {MostDays} days, such as 30.00:00:00",
             _ when storage.KeepEvents < TimeSpan.FromDays(1) || storage.KeepEvents > TimeSpan.FromDays(MostDays) =>
                 $"VaultGrid:Storage:KeepEvents is 1 to {MostDays} days, such as 30.00:00:00",
+            _ when storage.DatabaseGiB is not (null or (> 0 and <= 1_000_000)) =>
+                "VaultGrid:Storage:DatabaseGiB is a size above 0 and up to 1000000, such as 200",
             "sqlite" when storage.Connection is not null => "VaultGrid:Storage:Connection belongs to postgres, not to sqlite",
             "sqlite" when string.IsNullOrWhiteSpace(storage.Directory) =>
                 "VaultGrid:Storage:Directory must name the directory of the SQLite files",

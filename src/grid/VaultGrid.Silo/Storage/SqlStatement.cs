@@ -7,4 +7,7 @@ internal sealed record SqlStatement(string Sql, params (string Name, object? Val
 {
     /// <summary>Set where it is one row of a plain insert.</summary>
     public SqlInsert? Insert { get; init; }
+
+    /// <summary>True where it gives the feed's readers or the webhooks something to do.</summary>
+    public bool IsNews { get; init; }
 }

@@ -30,6 +30,7 @@ internal static class StorageComposition
             AddPostgres(services, storage);
         else
             AddSqlite(services, storage.Directory!);
+        services.AddSingleton<FeedPulse>();
         services.AddSingleton<IRequestHistory, RequestHistory>();
         services.AddSingleton<IExecutionRights, ExecutionRights>();
         services.AddSingleton<IEventStore>(provider => provider.GetRequiredService<EventStore>());
@@ -47,15 +48,15 @@ internal static class StorageComposition
         services.AddSingleton<IHistoryTables, PostgresHistoryTables>();
         services.AddSingleton<IStoredJournals, PostgresJournals>();
         services.AddStore<ITrustCatalogue, TrustCatalogue>(Unprepared);
-        services.AddStore<EventStore, EventStore>(Prepared);
-        services.AddStore<WebhookStore, WebhookStore>(Prepared);
+        services.AddStoreWithEvents<EventStore, EventStore>(Prepared);
+        services.AddStoreWithEvents<WebhookStore, WebhookStore>(Prepared);
         services.AddStore<DeliveryQueue, DeliveryQueue>(Prepared);
         services.AddStore<IAuditStore, AuditStore>(Unprepared);
         services.AddStore<ISweepStore, SweepStore>(Prepared);
         services.AddStore<IScreeningStore, ScreeningStore>(Prepared);
-        services.AddStore<IWalletStore, WalletStore>(Prepared);
-        services.AddStore<IDepositStore, DepositStore>(Prepared);
-        services.AddStore<IReconciliationStore, ReconciliationStore>(Unprepared);
+        services.AddStoreWithEvents<IWalletStore, WalletStore>(Prepared);
+        services.AddStoreWithEvents<IDepositStore, DepositStore>(Prepared);
+        services.AddStoreWithEvents<IReconciliationStore, ReconciliationStore>(Unprepared);
         services.AddStore<IExternalTransactionStore, ExternalTransactionStore>(Unprepared);
 
         static NpgsqlDataSource Source(IServiceProvider provider) => provider.GetRequiredService<NpgsqlDataSource>();
@@ -82,15 +83,17 @@ internal static class StorageComposition
         services.AddSingleton<IHistoryTables>(provider => provider.GetRequiredService<SqliteHistoryTables>());
         services.AddSingleton<IStoredJournals, SqliteJournals>();
         services.AddStore<ITrustCatalogue, TrustCatalogue>(provider => provider.GetRequiredService<SqliteCatalogueTables>());
-        services.AddStore<EventStore, EventStore>(provider => provider.GetRequiredService<SqliteFeedTables>());
-        services.AddStore<WebhookStore, WebhookStore>(provider => provider.GetRequiredService<SqliteWebhookTables>());
+        services.AddStoreWithEvents<EventStore, EventStore>(provider => provider.GetRequiredService<SqliteFeedTables>());
+        services.AddStoreWithEvents<WebhookStore, WebhookStore>(provider => provider.GetRequiredService<SqliteWebhookTables>());
         services.AddStore<DeliveryQueue, DeliveryQueue>(provider => provider.GetRequiredService<SqliteWebhookTables>());
         services.AddStore<IAuditStore, AuditStore>(provider => provider.GetRequiredService<SqliteAuditTables>());
         services.AddStore<ISweepStore, SweepStore>(provider => provider.GetRequiredService<SqliteWalletTables>());
         services.AddStore<IScreeningStore, ScreeningStore>(provider => provider.GetRequiredService<SqliteWalletTables>());
-        services.AddStore<IWalletStore, WalletStore>(provider => provider.GetRequiredService<SqliteWalletTables>());
-        services.AddStore<IDepositStore, DepositStore>(provider => provider.GetRequiredService<SqliteWalletTables>());
-        services.AddStore<IReconciliationStore, ReconciliationStore>(provider => provider.GetRequiredService<SqliteWalletTables>());
+        services.AddStoreWithEvents<IWalletStore, WalletStore>(provider => provider.GetRequiredService<SqliteWalletTables>());
+        services.AddStoreWithEvents<IDepositStore, DepositStore>(provider => provider.GetRequiredService<SqliteWalletTables>());
+        services.AddStoreWithEvents<IReconciliationStore, ReconciliationStore>(provider =>
+            provider.GetRequiredService<SqliteWalletTables>()
+        );
         services.AddStore<IExternalTransactionStore, ExternalTransactionStore>(provider =>
             provider.GetRequiredService<SqliteWalletTables>()
         );
@@ -100,6 +103,11 @@ internal static class StorageComposition
         where TService : class
         where TStore : TService =>
         services.AddSingleton<TService>(provider => ActivatorUtilities.CreateInstance<TStore>(provider, tables(provider)));
+
+    private static void AddStoreWithEvents<TService, TStore>(this IServiceCollection services, Func<IServiceProvider, ISqlTables> tables)
+        where TService : class
+        where TStore : TService =>
+        services.AddStore<TService, TStore>(provider => provider.GetRequiredService<FeedPulse>().Over(tables(provider)));
 
     private static void AddTables<TTables>(this IServiceCollection services, Func<IServiceProvider, TTables> make)
         where TTables : SqliteTables

@@ -19,8 +19,9 @@ internal sealed class AccountWaker(IGrainFactory grains, IWalletStore store, Wal
         var accounts = await store.ListBusyAsync(cancellationToken);
         var ledgers = await grains.GetGrain<IWalletLedgersGrain>(IGridGrain.Key).GetAsync(fresh: false, cancellationToken);
         alarms.Set(accounts.Count(account => account.Alarm is not null), ledgers.Accounts.Any(ledger => ledger.Waits is not null));
-        await JobItems.ProcessAllAsync(accounts, AtOnce, WakeAsync, cancellationToken);
+        await JobItems.ProcessAllAsync(accounts, AtOnce, ResumeAsync, cancellationToken);
 
-        Task WakeAsync(WalletAccount account) => grains.GetGrain<IWalletAccountGrain>(account.Name).WakeAsync(null, cancellationToken);
+        Task ResumeAsync(WalletAccount account) =>
+            grains.GetGrain<IWalletAccountGrain>(account.Name).ResumeAsync(account.Version, cancellationToken);
     }
 }

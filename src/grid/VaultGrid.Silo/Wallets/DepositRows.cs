@@ -42,7 +42,7 @@ internal sealed class DepositRows(IGrainStorageSerializer serializer)
     public IEnumerable<SqlStatement> Of(WatchChange change) =>
         [
             .. change.Blocks.Select(block => KeptOf(change.State.Chain, block)),
-            .. BlocksOf(change.State),
+            .. BlocksOf(change.Before, change.State),
             .. change.Addresses.Select(Of),
             .. change.Payers.Select(payer => WalletStore.Insert(payer.Account, payer.Place, serializer)),
             .. change.Movements.Select(Of),
@@ -83,17 +83,23 @@ internal sealed class DepositRows(IGrainStorageSerializer serializer)
             Record(address)
         );
 
-    private static IEnumerable<SqlStatement> BlocksOf(ChainWatchState state)
+    private static IEnumerable<SqlStatement> BlocksOf(ChainWatchState before, ChainWatchState state)
     {
         (string, object?) chain = ("@chain", state.Chain),
             tip = ("@tip", (long)state.Tip.Number);
-        yield return new("DELETE FROM wallet_block WHERE chain = @chain AND number >= @tip", chain, tip);
+        if (state.Tip.Number <= before.Tip.Number)
+            yield return new("DELETE FROM wallet_block WHERE chain = @chain AND number > @tip", chain, tip);
         yield return new(
-            "INSERT INTO wallet_block (chain, number, hash) VALUES (@chain, @tip, @hash)",
+            """
+            INSERT INTO wallet_block (chain, number, hash) VALUES (@chain, @tip, @hash)
+            ON CONFLICT (chain, number) DO UPDATE SET hash = excluded.hash
+            """,
             chain,
             tip,
             ("@hash", state.Tip.Hash)
         );
+        if (state.Final == before.Final)
+            yield break;
         yield return new(
             "DELETE FROM wallet_block WHERE chain = @chain AND number < @oldest",
             chain,

@@ -15,7 +15,7 @@ internal sealed class SweepStore(ISqlTables tables, IGrainStorageSerializer seri
         sweep IS NULL AND kind = 'deposit' AND state = 'final' AND reference IS NOT NULL AND spent_in IS NULL AND screening IS NULL
         AND (
             SELECT 1 FROM wallet_movement AS keeping
-            WHERE account = @account AND address = wallet_movement.address AND state = 'final'
+            WHERE account = wallet_movement.account AND address = wallet_movement.address AND state = 'final'
                 AND screening = 'held' AND coin IS NULL AND hold IS NULL
             ORDER BY number LIMIT 1) IS NULL
         """;
@@ -137,6 +137,36 @@ internal sealed class SweepStore(ISqlTables tables, IGrainStorageSerializer seri
     public Task<IReadOnlyList<Sweep>> ListUnderWayAsync(string account, CancellationToken cancellationToken) =>
         AllAsync<Sweep>(
             new("SELECT record FROM wallet_sweep WHERE account = @account AND under_way ORDER BY number", ("@account", account)),
+            cancellationToken
+        );
+
+    public Task<IReadOnlyList<Sweep>> ListOldestAsync(CancellationToken cancellationToken) =>
+        AllAsync<Sweep>(
+            new(
+                """
+                SELECT record FROM wallet_sweep
+                WHERE (account, number) IN (SELECT account, min(number) FROM wallet_sweep WHERE under_way GROUP BY account)
+                """
+            ),
+            cancellationToken
+        );
+
+    // Adding zero keeps the planner from walking all of the account's deposits in order of number.
+    public Task<IReadOnlyList<Movement>> ListNextAsync(CancellationToken cancellationToken) =>
+        AllAsync<Movement>(
+            new(
+                $"""
+                WITH swept AS MATERIALIZED (
+                    SELECT name, (
+                        SELECT asset FROM wallet_movement WHERE account = name AND sweep IS NOT NULL ORDER BY sweep DESC LIMIT 1) AS last_asset
+                    FROM wallet_account WHERE NOT hidden)
+                SELECT record FROM wallet_movement WHERE id IN (
+                    SELECT (
+                        SELECT id FROM wallet_movement WHERE account = name AND asset = last_asset AND pile = 'z' AND {Queued}
+                        ORDER BY number + 0 LIMIT 1)
+                    FROM swept WHERE last_asset IS NOT NULL)
+                """
+            ),
             cancellationToken
         );
 

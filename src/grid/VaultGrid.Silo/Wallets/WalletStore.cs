@@ -222,6 +222,26 @@ internal sealed class WalletStore(ISqlTables tables, IGrainStorageSerializer ser
             cancellationToken
         );
 
+    public async Task<IReadOnlyDictionary<PaymentState, long>> CountUnderWayAsync(CancellationToken cancellationToken)
+    {
+        var query = new SqlStatement("SELECT state, count(*) FROM wallet_payment WHERE under_way GROUP BY state");
+        return (await tables.ListAsync(query, row => ((PaymentState)row.GetInt32(0), row.GetInt64(1)), cancellationToken)).ToDictionary();
+    }
+
+    public Task<IReadOnlyList<Payment>> ListWaitingAsync(CancellationToken cancellationToken) =>
+        AllAsync<Payment>(
+            new(
+                """
+                SELECT record FROM wallet_payment AS waiting
+                WHERE under_way
+                    AND (state <> @included
+                        OR number = (SELECT min(number) FROM wallet_payment WHERE account = waiting.account AND state = @included))
+                """,
+                ("@included", (int)PaymentState.Included)
+            ),
+            cancellationToken
+        );
+
     // '!' follows the blank, so the range has just the places that begin with this chain and address.
     private static SqlStatement AccountsAt(string chain, string address, string except) =>
         new(

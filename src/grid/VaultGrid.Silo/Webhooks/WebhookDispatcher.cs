@@ -1,5 +1,6 @@
 using System.Diagnostics.Metrics;
 using VaultGrid.Relay;
+using VaultGrid.Silo.Events;
 using VaultGrid.Silo.Hosting;
 
 namespace VaultGrid.Silo.Webhooks;
@@ -13,6 +14,7 @@ internal sealed class WebhookDispatcher(
     WebhookStore store,
     WebhookDesk desk,
     DeliveryQueue queue,
+    FeedPulse pulse,
     WebhookSeal seal,
     SiloOptions silo,
     TimeProvider time,
@@ -24,7 +26,8 @@ internal sealed class WebhookDispatcher(
     public const string JobName = "webhook-dispatch";
 
     private static readonly TimeSpan BusyPause = TimeSpan.FromMilliseconds(200);
-    private static readonly TimeSpan IdlePause = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan NoWebhookPause = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan IdlePause = TimeSpan.FromSeconds(5);
 
     private readonly Dictionary<string, WebhookWorker> _workers = [];
     private readonly DeliveryEndings _endings = new(queue, time);
@@ -49,11 +52,13 @@ internal sealed class WebhookDispatcher(
         for (var isEarly = false; !stoppingToken.IsCancellationRequested; )
         {
             _news = new(TaskCreationOptions.RunContinuationsAsynchronously);
-            var isBusy = await health.RunAsync(RoundAsync, onFailure: false, stoppingToken);
+            var hasWebhooks = await health.RunAsync(RoundAsync, onFailure: false, stoppingToken);
 
             // While events keep coming, they are collected by the page and not one by one.
-            var pause = Task.Delay(isBusy ? BusyPause : IdlePause, time, stoppingToken);
+            var shortest = hasWebhooks ? BusyPause : NoWebhookPause;
+            var pause = Task.Delay(shortest, time, stoppingToken);
             isEarly = await (isEarly ? Task.WhenAny([pause]) : Task.WhenAny(_news.Task, pause)) != pause;
+            await pulse.PauseAsync(shortest, IdlePause, stoppingToken);
         }
 
         foreach (var worker in _workers.Values)
@@ -78,6 +83,8 @@ internal sealed class WebhookDispatcher(
                 worker.Dispose();
         }
 
+        if (served.Exists(work => work.IsDue || work.HasNews) || _workers.Values.Any(worker => !worker.IsIdle))
+            pulse.Beat();
         foreach (var work in served)
             Start(work, stoppingToken);
         return enabled.Count > 0;

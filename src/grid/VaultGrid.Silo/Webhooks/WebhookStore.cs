@@ -19,7 +19,10 @@ internal sealed class WebhookStore(ISqlTables tables, IGrainStorageSerializer se
                 ("@id", webhook.Id),
                 ("@reached", after),
                 ("@record", serializer.Serialize(seal.Close(webhook)).ToArray())
-            ),
+            )
+            {
+                IsNews = true,
+            },
             [],
             CancellationToken.None
         );
@@ -31,7 +34,10 @@ internal sealed class WebhookStore(ISqlTables tables, IGrainStorageSerializer se
                 ("@id", webhook.Id),
                 ("@version", webhook.Version),
                 ("@record", serializer.Serialize(seal.Close(webhook)).ToArray())
-            ),
+            )
+            {
+                IsNews = true,
+            },
             [.. events.Select(news => EventRows.Insert(news, serializer))],
             CancellationToken.None
         );
@@ -69,10 +75,29 @@ internal sealed class WebhookStore(ISqlTables tables, IGrainStorageSerializer se
                 RecordOf<Webhook>(row),
                 row.GetString(1),
                 IsDue: !row.IsDBNull(2) && row.GetInt64(2) <= now.UtcTicks,
-                HasNews: row.IsDBNull(3) || row.GetInt64(3) != FeedCursor.From(row.GetString(1)).Value.Position
+                HasNews: HasNews(row)
             ),
             cancellationToken
         );
+
+    public async Task<IReadOnlyList<(string Name, string Oldest)>> ListBacklogsAsync(CancellationToken cancellationToken)
+    {
+        var query = new SqlStatement(
+            $"""
+            SELECT name, reached, (SELECT min(position + 0) FROM webhook_delivery WHERE webhook = endpoint.id AND state = @pending),
+                {FeedHead.SettledEnd(tables)}
+            FROM webhook endpoint
+            """,
+            ("@pending", (int)DeliveryState.Pending)
+        );
+        var all = await tables.ListAsync(query, row => (Name: row.GetString(0), Oldest: OldestOf(row)), cancellationToken);
+        return all.FindAll(webhook => webhook.Oldest.Length > 0);
+
+        static string OldestOf(DbDataReader row) =>
+            !row.IsDBNull(2) ? $"delivery {row.GetInt64(2)}"
+            : HasNews(row) ? $"after {row.GetString(1)}"
+            : "";
+    }
 
     public async Task<(long Pending, long Failed)> CountAsync(Webhook webhook, CancellationToken cancellationToken)
     {
@@ -116,10 +141,16 @@ internal sealed class WebhookStore(ISqlTables tables, IGrainStorageSerializer se
                 ("@now", now.UtcTicks),
                 ("@id", webhook.Id),
                 ("@which", eventId ?? (object)(int)DeliveryState.Failed)
-            ),
+            )
+            {
+                IsNews = true,
+            },
             [],
             CancellationToken.None
         );
+
+    // The row has the webhook's cursor in column 1, and the feed's settled end in column 3.
+    private static bool HasNews(DbDataReader row) => row.IsDBNull(3) || row.GetInt64(3) != FeedCursor.From(row.GetString(1)).Value.Position;
 
     private T RecordOf<T>(DbDataReader row) =>
         serializer.Deserialize<T>(new BinaryData(row.GetBlob(0))) ?? throw new InvalidOperationException("A row of the webhooks is empty.");

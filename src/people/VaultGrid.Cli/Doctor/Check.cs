@@ -28,13 +28,18 @@ internal sealed record Check(string Name, string Page, Func<SiteSurvey, Task<IEn
         new("rights", "docs/reference/rights.md", RightsCheck.Examine),
         new("lists", "docs/operate/routine.md", ListCheck.ExamineAsync),
         new("expiries", "docs/operate/routine.md", ExpiryCheck.ExamineAsync),
-        new("wallet", "docs/operate/recovery.md", WalletCheck.ExamineAsync),
+        OfGrid("wallet", "docs/operate/recovery.md"),
         new("chains", "docs/build/chains.md", ChainNodeCheck.ExamineAsync),
-        new("deposits", "docs/build/deposits.md", DepositCheck.ExamineAsync),
+        OfGrid("blocks", "docs/build/chains.md"),
+        OfGrid("payments", "docs/build/payments.md"),
+        OfGrid("deposits", "docs/build/deposits.md", beside: DepositCheck.ExamineAsync),
+        OfGrid("sweeps", "docs/build/deposits.md"),
         new("screening", "docs/build/screening.md", ScreeningCheck.ExamineAsync),
-        new("webhooks", "docs/build/events.md", WebhookCheck.ExamineAsync),
+        OfGrid("webhooks", "docs/build/events.md", beside: WebhookCheck.ExamineAsync),
+        OfGrid("silos", "docs/reference/checks.md"),
+        OfGrid("jobs", "docs/reference/metrics.md"),
         new("clocks", "docs/reference/checks.md", ClockCheck.Examine),
-        new("disks", "docs/reference/sizing.md", DiskCheck.Examine),
+        OfGrid("disks", "docs/reference/sizing.md"),
         new("versions", "docs/operate/upgrade.md", VersionCheck.Examine),
         new("hosts", "docs/operate/install.md", HostCheck.Examine),
     ];
@@ -54,6 +59,10 @@ internal sealed record Check(string Name, string Page, Func<SiteSurvey, Task<IEn
         var found = (await Examine(site)).Concat(hidden).Distinct();
         return new(this, [.. found.DefaultIfEmpty(Finding.Ok("the grid", "nothing that this applies to"))]);
     }
+
+    /// <summary>One of the grid's own checks, and what this client can add to it.</summary>
+    private static Check OfGrid(string name, string page, Func<SiteSurvey, Task<IEnumerable<Finding>>>? beside = null) =>
+        new(name, page, async site => site.FindingsOf(name).Concat(beside is null ? [] : await beside(site)));
 }
 
 /// <summary>What a check found at one site.</summary>

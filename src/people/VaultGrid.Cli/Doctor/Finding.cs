@@ -45,6 +45,19 @@ internal sealed record Finding(Verdict Verdict, string Subject, string Cause, st
     /// <summary>What a node last reported says nothing of it now.</summary>
     public static Finding Down(NodeId node) => Unchecked($"node {node}", new Refusal(RefusalCode.EnclaveDetached, "it is down"));
 
+    /// <summary>What a check of the grid's own has found. A status that a later release adds is a warning.</summary>
+    public static Finding Of(CheckStatus found)
+    {
+        var verdict = found.Status switch
+        {
+            "ok" => Verdict.Ok,
+            "unchecked" => Verdict.Unchecked,
+            "failed" => Verdict.Failed,
+            _ => Verdict.Warning,
+        };
+        return new(verdict, found.Subject, found.Cause, verdict == Verdict.Ok ? null : found.WayOut ?? "read the silos' logs");
+    }
+
     /// <summary>Judges an answer. A refusal is a finding too.</summary>
     public static IEnumerable<Finding> Of<T>(string subject, Outcome<T> answer, Func<T, IEnumerable<Finding>> judge)
         where T : notnull => answer.Is(out var value, out var refusal) ? judge(value) : [Unchecked(subject, refusal)];

@@ -41,6 +41,9 @@ internal sealed class SiteSurvey
 
     public required DateTimeOffset HostsAnswered { get; init; }
 
+    /// <summary>What the grid's own checks found.</summary>
+    public required Outcome<GridChecks> Checks { get; init; }
+
     /// <summary>All sites that answered, this one too: a key's holders may be at any of them.</summary>
     public IReadOnlyList<SiteSurvey> All { get; set; } = [];
 
@@ -82,10 +85,14 @@ internal sealed class SiteSurvey
             HostsAsked = run.Time.GetUtcNow(),
             Hosts = await grid.GetHostsAsync(run.Cancellation),
             HostsAnswered = run.Time.GetUtcNow(),
+            Checks = await grid.GetChecksAsync(run.Cancellation),
         };
     }
 
     public bool Has(ClusterId cluster) => Clusters.Any(own => own.Id == cluster);
+
+    public IEnumerable<Finding> FindingsOf(string check) =>
+        Finding.Of("the grid", Checks, checks => checks.Findings.Where(found => found.Check == check).Select(Finding.Of));
 
     public IEnumerable<Finding> EachSharedKey(Func<SharedKeyStatus, IEnumerable<Finding>> judge) =>
         Finding.Of("shared keys", SharedKeys, keys => keys.SelectMany(judge));

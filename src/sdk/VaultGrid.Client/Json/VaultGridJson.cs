@@ -31,6 +31,7 @@ namespace VaultGrid.Client.Json;
 [JsonSerializable(typeof(ClusterStatus))]
 [JsonSerializable(typeof(NodeStatus))]
 [JsonSerializable(typeof(GridHosts))]
+[JsonSerializable(typeof(GridChecks))]
 [JsonSerializable(typeof(NodeProvisioning))]
 [JsonSerializable(typeof(CertificateRequest))]
 [JsonSerializable(typeof(NodeCertification))]

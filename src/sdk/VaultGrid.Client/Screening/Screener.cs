@@ -9,6 +9,7 @@ public sealed class Screener
     private const int AtOnce = 32;
 
     private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(200),
+        IdlePoll = TimeSpan.FromSeconds(1),
         Pause = TimeSpan.FromSeconds(5);
 
     private readonly IWallet _wallet;
@@ -82,6 +83,7 @@ public sealed class Screener
         using var room = new SemaphoreSlim(AtOnce);
         var begun = new Dictionary<Hash256, Task<bool>>();
         var waiting = new WaitingCases(ListAsync, Time);
+        var busyAt = Time.GetTimestamp();
         try
         {
             while (true)
@@ -96,7 +98,10 @@ public sealed class Screener
                     onTrouble(refusal);
                 foreach (var status in (cases ?? []).Where(status => IsAsked(status) && !begun.ContainsKey(status.Id)))
                     begun[status.Id] = Task.Run(() => AnswerAsync(status, judge, onTrouble, room, cancellationToken), cancellationToken);
-                await Task.Delay(refusal is null ? Poll : Pause, Time, cancellationToken).ConfigureAwait(false);
+                if (begun.Count > 0)
+                    busyAt = Time.GetTimestamp();
+                var poll = TimeSpan.FromTicks(Math.Clamp(Time.GetElapsedTime(busyAt).Ticks / 10, Poll.Ticks, IdlePoll.Ticks));
+                await Task.Delay(refusal is null ? poll : Pause, Time, cancellationToken).ConfigureAwait(false);
             }
         }
         finally

@@ -45,7 +45,11 @@ public sealed partial class BitcoinChain : IDisposable
 
     /// <summary>The height of the newest block that a quorum has.</summary>
     public Task<Outcome<ulong>> HeightAsync(CancellationToken cancellationToken = default) =>
-        _nodes.HeightAsync(async node => (await node.CallAsync("getblockcount")).GetUInt64(), cancellationToken);
+        _nodes.HeightAsync(BlockCountAsync, cancellationToken);
+
+    /// <summary>A cheaper <see cref="HeightAsync"/> that believes syncing nodes too. Use it only to notice a new block.</summary>
+    public Task<Outcome<ulong>> GlimpseHeightAsync(CancellationToken cancellationToken = default) =>
+        _nodes.GlimpseHeightAsync(BlockCountAsync, cancellationToken);
 
     /// <summary>The height of the newest final block (<see cref="ChainSettings.Confirmations"/>).</summary>
     public async Task<Outcome<ulong>> FinalHeightAsync(CancellationToken cancellationToken = default) =>
@@ -117,4 +121,6 @@ public sealed partial class BitcoinChain : IDisposable
             );
         return new WatchedAccount(account, Settings, node => _wallets.GetOrAdd(node, _ => new NodeWallets(node, Settings, _time)));
     }
+
+    private static async Task<ulong> BlockCountAsync(RpcNode node) => (await node.CallAsync("getblockcount")).GetUInt64();
 }

@@ -58,6 +58,10 @@ public sealed partial class EvmChain : IDisposable
     public Task<Outcome<ulong>> HeightAsync(CancellationToken cancellationToken = default) =>
         _nodes.HeightAsync(node => HeightOfAsync(node, BlockTag.Latest), cancellationToken);
 
+    /// <summary>A cheaper <see cref="HeightAsync"/> that believes syncing nodes too. Use it only to notice a new block.</summary>
+    public Task<Outcome<ulong>> GlimpseHeightAsync(CancellationToken cancellationToken = default) =>
+        _nodes.GlimpseHeightAsync(node => HeightOfAsync(node, BlockTag.Latest), cancellationToken);
+
     /// <summary>
     /// The number of the newest final block (<see cref="ChainSettings.Confirmations"/>); <c>chain.unknown</c> where the nodes name none.
     /// </summary>

@@ -7,9 +7,12 @@ namespace VaultGrid.Grains.Wallets;
 /// watched for a reorganisation.
 /// </summary>
 [Reentrant]
-internal sealed partial class WalletAccountGrain(AccountServices services, WalletChains chains, ILogger<WalletAccountGrain> logger)
-    : Grain,
-        IWalletAccountGrain
+internal sealed partial class WalletAccountGrain(
+    AccountServices services,
+    WalletChains chains,
+    PaymentTrail trail,
+    ILogger<WalletAccountGrain> logger
+) : Grain, IWalletAccountGrain
 {
     // A short timeout: the deposit watcher blocks while it waits for the ledger's status, and a ledger replay may need that watcher.
     private static readonly TimeSpan LedgerReportTimeout = TimeSpan.FromSeconds(2);
@@ -27,14 +30,23 @@ internal sealed partial class WalletAccountGrain(AccountServices services, Walle
     public Task<Answer<Payment>> PreviewAsync(OrderPayment order, CancellationToken cancellationToken) =>
         RunAsync(account => account.Intake.PreviewAsync(order, cancellationToken), cancellationToken);
 
-    public Task<Answer<Payment>> OrderAsync(OrderPayment order, CancellationToken cancellationToken) =>
-        RunOrderAsync(account => account.Desk.OrderAsync(order, cancellationToken), cancellationToken);
+    public Task<Answer<Payment>> OrderAsync(OrderPayment order, CancellationToken cancellationToken)
+    {
+        trail.OnCall(Name, order.Id);
+        return RunOrderAsync(account => account.Desk.OrderAsync(order, cancellationToken), cancellationToken);
+    }
 
-    public Task<Answer<Payment>> SubmitAsync(SubmitSignature command, CancellationToken cancellationToken) =>
-        RunOrderAsync(account => account.Signatures.SubmitAsync(command, cancellationToken), cancellationToken);
+    public Task<Answer<Payment>> SubmitAsync(SubmitSignature command, CancellationToken cancellationToken)
+    {
+        trail.OnCall(Name, command.Id);
+        return RunOrderAsync(account => account.Signatures.SubmitAsync(command, cancellationToken), cancellationToken);
+    }
 
-    public Task<Answer<Payment>> ReplaceAsync(ReplacePayment command, CancellationToken cancellationToken) =>
-        RunCaughtUpAsync(account => account.Replacer.ReplaceAsync(command, cancellationToken), cancellationToken);
+    public Task<Answer<Payment>> ReplaceAsync(ReplacePayment command, CancellationToken cancellationToken)
+    {
+        trail.OnCall(Name, command.Id);
+        return RunCaughtUpAsync(account => account.Replacer.ReplaceAsync(command, cancellationToken), cancellationToken);
+    }
 
     public Task<Answer<WalletAccount>> RepairAsync(CancellationToken cancellationToken) =>
         RunCaughtUpAsync(account => account.Tracker.RepairAfterReorgAsync(cancellationToken), cancellationToken);
@@ -106,6 +118,11 @@ internal sealed partial class WalletAccountGrain(AccountServices services, Walle
             cancellationToken
         );
 
+    public Task ResumeAsync(long storedVersion, CancellationToken cancellationToken) =>
+        _pollTimer is not null && _account?.State.HasVersion(storedVersion) is true
+            ? Task.CompletedTask
+            : WakeAsync(null, cancellationToken);
+
     private Task<Answer<Nothing>> TryAsync(Func<ActiveAccount, Task<Refusal?>> work, CancellationToken cancellationToken) =>
         RunAsync<Nothing>(async account => await work(account) is { } refusal ? refusal : Nothing.Value, cancellationToken);
 
@@ -154,7 +171,7 @@ internal sealed partial class WalletAccountGrain(AccountServices services, Walle
             return refusal;
         if (!chains.Find(row.Chain).Is(out var chain, out refusal))
             return refusal;
-        var state = new AccountState(services.Stores.Wallet, row, services.Time, logger);
+        var state = new AccountState(services.Stores.Wallet, row, services.Time, logger) { OnCommitted = trail.OnCommitted };
         await state.RefreshAsync();
         if (_account is not { Barrier.HasKeyChanged: false })
             _account = new ActiveAccount(services, (BlockchainAdapter)chain, state);

@@ -34,6 +34,11 @@ internal abstract class ChainLink : IDisposable
 
     public TimeSpan ReconcileEvery => _settings.ReconcileEvery;
 
+    public bool MakesBlocksOnDemand => _settings.BlocksOnDemand is true;
+
+    /// <summary>A healthy chain hardly ever goes for so long without a block.</summary>
+    public abstract TimeSpan LongestBlockTime { get; }
+
     public Asset Coin => _assets[0];
 
     public bool WantsTraces => _settings.Traces;
@@ -98,6 +103,9 @@ internal abstract class ChainLink : IDisposable
 
     /// <summary>The number of the newest block.</summary>
     public abstract Task<Outcome<ulong>> HeightAsync();
+
+    /// <summary>The same from fewer calls, and less certain: a hint that there is a new block.</summary>
+    public abstract Task<Outcome<ulong>> GlimpseHeightAsync();
 
     /// <summary>The number of the newest final block.</summary>
     public virtual async Task<Outcome<ulong>> FinalHeightAsync() =>

@@ -5,13 +5,29 @@ namespace VaultGrid.Grains.Wallets;
 /// <summary>A silo's one look at a chain in each poll interval, for all its accounts. It is taken only while one of them asks.</summary>
 internal sealed class ChainWatch(ChainLink chain, TimeProvider time)
 {
+    private const int PollsPerIdleLook = 30;
+
+    private readonly SharedCall<Outcome<ulong>> _glimpse = new() { OnThreadPool = true };
     private readonly SharedCall<Outcome<ChainHead>> _head = new() { OnThreadPool = true };
     private readonly SharedCall<Outcome<ulong>> _final = new() { OnThreadPool = true };
     private readonly Freshness _withinPollInterval = Freshness.NoOlderThan(chain.PollInterval, time);
     private ChainHead? _last;
     private ulong _lastFinal;
 
+    /// <summary>The time between two thorough looks at a chain on which nothing of the wallet's is under way.</summary>
+    public TimeSpan IdleInterval => PollsPerIdleLook * chain.PollInterval;
+
     public Task<Outcome<ChainHead>> HeadAsync() => _head.RunAsync(AskAsync, _withinPollInterval);
+
+    /// <summary>The head from a look that has not ended yet.</summary>
+    public Task<Outcome<ChainHead>> FreshHeadAsync() => _head.RunAsync(AskAsync, Freshness.NoOlderThan(TimeSpan.Zero, time));
+
+    /// <summary>The head for accounts without payments, which can do with the idle watcher's last look.</summary>
+    public Task<Outcome<ChainHead>> RecentHeadAsync() =>
+        _head.RunAsync(AskAsync, Freshness.NoOlderThan(1.5 * IdleInterval, time), reuseIf: head => head.Refusal is null);
+
+    /// <summary>A hint at the height that is no older than <paramref name="age"/>.</summary>
+    public Task<Outcome<ulong>> GlimpseAsync(TimeSpan age) => _glimpse.RunAsync(chain.GlimpseHeightAsync, Freshness.NoOlderThan(age, time));
 
     public Task<Outcome<ulong>> FinalHeightAsync() => _final.RunAsync(AskFinalHeightAsync, _withinPollInterval);
 

@@ -26,7 +26,11 @@ internal sealed partial class ChainWatcher
         {
             var stored = await store.FindWatchAsync(chain.Id, cancellationToken);
             if (stored?.Version != _state?.Version)
+            {
                 _epoch++;
+                _hasDueMovements = null;
+            }
+
             if (stored is null)
                 return false;
             _state = stored;
@@ -111,6 +115,9 @@ internal sealed partial class ChainWatcher
             if (!await store.CommitAsync(change))
                 return Overtaken;
             _state = change.State;
+            if (change.Movements.Count > 0)
+                _hasDueMovements = null;
+            OnCommitted?.Invoke(change);
             return null;
         });
 }

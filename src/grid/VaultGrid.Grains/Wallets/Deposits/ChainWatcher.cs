@@ -34,6 +34,9 @@ internal sealed partial class ChainWatcher(
     /// <summary>When a step last left no block of the chain unread or unsettled.</summary>
     public DateTimeOffset CaughtUp { get; private set; } = time.GetUtcNow();
 
+    /// <summary>Hears of each change that is committed.</summary>
+    public Action<WatchChange>? OnCommitted { get; init; }
+
     private MovementBook Book => field ??= new(chain.Id, store, _decimals, new AddressClaims(chain.Id, store, accounts), _screening);
 
     /// <summary>Reads a few of the newest blocks, and settles what is final. True where there is more to do at once.</summary>
@@ -46,12 +49,10 @@ internal sealed partial class ChainWatcher(
 
     private async Task<Outcome<bool>> AdvanceAsync(CancellationToken cancellationToken)
     {
-        if (!(await chain.Watch.HeadAsync()).Is(out var head, out var refusal))
+        if (!(await HeadAsync()).Is(out var head, out var refusal))
             return refusal;
         var tip = _state.Tip;
-        Head = head.Block.Number;
-        _decimals.BeginStep();
-        _screening.BeginStep();
+        BeginStep(head.Block.Number);
         var unread = await EndRescansAsync() ?? await FollowAsync(head.Block, cancellationToken);
         if (_state.Alarm is not null)
             return false;
@@ -66,6 +67,13 @@ internal sealed partial class ChainWatcher(
         if (_state.Tip == head.Block && !isUnsettled && !Gaps.Any())
             CaughtUp = time.GetUtcNow();
         return isUnsettled || (_state.Tip != tip && _state.Tip.Number < Head);
+    }
+
+    private void BeginStep(ulong head)
+    {
+        Head = head;
+        _decimals.BeginStep();
+        _screening.BeginStep();
     }
 
     private async Task<Refusal?> FollowAsync(ChainBlock head, CancellationToken cancellationToken)
@@ -86,8 +94,12 @@ internal sealed partial class ChainWatcher(
 
         if (head.Number - _state.Tip.Number > MostBehind && await MaySkipAsync(cancellationToken))
             return await SkipAsync(head.Number - 1, "they were passed over to reach the head", cancellationToken);
+        return await ReadOnAsync(head.Number, cancellationToken);
+    }
 
-        var reads = await ReadAsync(Ascending(_state.Tip.Number + 1, head.Number), isThorough: false, cancellationToken);
+    private async Task<Refusal?> ReadOnAsync(ulong head, CancellationToken cancellationToken)
+    {
+        var reads = await ReadAsync(Ascending(_state.Tip.Number + 1, head), isThorough: false, cancellationToken);
         foreach (var (number, read) in reads)
         {
             // A block that the nodes dispute or refuse keeps no later one waiting.
@@ -102,9 +114,10 @@ internal sealed partial class ChainWatcher(
             }
 
             if (block.ParentHash != _state.Tip.Hash)
-                return await ReorganiseAsync(head.Number, cancellationToken);
+                return await ReorganiseAsync(head, cancellationToken);
             if (await RecordAsync(block, Visit() with { IsAtHead = true }, cancellationToken) is { } unrecorded)
                 return unrecorded;
+            NoteBlockTime(block.Time);
         }
 
         return null;

@@ -12,6 +12,7 @@ internal sealed partial class ChainWatcherGrain(
     IWalletStore accounts,
     IReconciliationStore reconciliations,
     WalletChains chains,
+    WalletMetrics metrics,
     TimeProvider time,
     ILogger<ChainWatcherGrain> logger
 ) : Grain, IChainWatcherGrain
@@ -24,7 +25,10 @@ internal sealed partial class ChainWatcherGrain(
 
     private string Chain => this.GetPrimaryKeyString();
 
-    public Task<Answer<WatchReport>> WakeAsync(CancellationToken cancellationToken) => RunBesideAsync(null, cancellationToken);
+    public Task<Answer<WatchReport>> WakeAsync(CancellationToken cancellationToken) =>
+        RunBesideAsync(_ => Task.FromResult<Refusal?>(null), cancellationToken);
+
+    public Task<Answer<WatchReport>> ReportAsync(CancellationToken cancellationToken) => RunBesideAsync(null, cancellationToken);
 
     public Task<Answer<WatchReport>> WatchAsync(WalletAccount account, ulong? rescanFrom, CancellationToken cancellationToken) =>
         RunAsync(watcher => watcher.WatchAsync(account, rescanFrom, cancellationToken), cancellationToken);
@@ -61,9 +65,18 @@ internal sealed partial class ChainWatcherGrain(
             new AccountTokens(chain, accounts, GrainFactory),
             time,
             new ForgottenTransfers(GrainFactory, accounts)
-        );
-        if (command is not null && await command(watcher) is { } refused)
-            return refused;
+        )
+        {
+            OnCommitted = change => metrics.CountDeposits(change.Events.Select(news => news.Type)),
+        };
+        if (command is not null)
+        {
+            var refused = await command(watcher);
+            watcher.Hurry();
+            if (refused is not null)
+                return refused;
+        }
+
         var state = await store.FindWatchAsync(Chain, cancellationToken);
         if (state is not null && _following.Timer is null)
             Start(chain);
@@ -92,8 +105,13 @@ internal sealed partial class ChainWatcherGrain(
     }
 
     // Each step takes a turn of its own, so that commands get in between.
-    private Task FollowAsync(CancellationToken cancellationToken) =>
-        RepeatAsync(_following, () => _lock.TakeAsync(() => _watcher!.StepAsync(cancellationToken)), cancellationToken);
+    private async Task FollowAsync(CancellationToken cancellationToken)
+    {
+        var watcher = _watcher!;
+        await RepeatAsync(_following, () => _lock.TakeAsync(() => watcher.PollAsync(cancellationToken)), cancellationToken);
+        if (!cancellationToken.IsCancellationRequested)
+            _following.Timer!.Change(watcher.Pause, watcher.Pause);
+    }
 
     private async Task CatchUpAsync(CancellationToken cancellationToken)
     {

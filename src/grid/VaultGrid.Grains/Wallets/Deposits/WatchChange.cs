@@ -21,6 +21,9 @@ public sealed class WatchChange(ChainWatchState before, DateTimeOffset now)
     private readonly List<NewEvent> _events = [];
     private readonly Dictionary<string, byte[]> _sources = [];
 
+    /// <summary>The state that it follows.</summary>
+    public ChainWatchState Before { get; } = before;
+
     /// <summary>The next state. Its tip joins the kept blocks, and those above it are forgotten.</summary>
     public ChainWatchState State { get; internal set; } = before with { Version = before.Version + 1 };
 

@@ -56,6 +56,8 @@ internal static class LedgerCalls
         {
             foreach (var account in page)
                 yield return account;
+            if (page.Count < Page)
+                yield break;
         }
     }
 }

@@ -91,6 +91,9 @@ internal sealed partial class ReconciliationGrain(
     // False where the chain's nodes have failed.
     private async Task<bool> StepAsync(Reconciler reconciler, Reconciliation current, CancellationToken cancellationToken)
     {
+        // An idle watcher follows finality only now and then.
+        _ = await GrainFactory.GetGrain<IChainWatcherGrain>(current.Chain).WakeAsync(cancellationToken);
+
         // A restored database lacks deposit addresses until they are taken back, and their coins would seem to be missing.
         Outcome<Reconciliation> step = await GrainFactory.CatchUpAsync(current.Account, cancellationToken) is { } hold
             ? current with

@@ -25,6 +25,9 @@ internal sealed partial class AccountState(IWalletStore store, WalletAccount acc
 
     public WalletAccount Account { get; private set; } = account;
 
+    /// <summary>Hears of each payment that is committed, with its earlier version if that was under way.</summary>
+    public Action<Payment?, Payment>? OnCommitted { get; init; }
+
     /// <summary>This activation's copy of the replicated log. Every commit stores the copy, and every reload replaces it.</summary>
     public LedgerReplica Replica { get; private set; } = new(account.Ledger ?? new());
 
@@ -55,6 +58,9 @@ internal sealed partial class AccountState(IWalletStore store, WalletAccount acc
     /// True if this log replica is still the account's current one: no reload has replaced it, and no database commit has failed.
     /// </summary>
     public bool IsCurrentReplica(LedgerReplica replica) => _isCurrent && Replica == replica;
+
+    /// <summary>True if this activation has that version of the account, and no commit has failed since it was read.</summary>
+    public bool HasVersion(long version) => _isCurrent && Account.Version == version;
 
     public bool IsPaymentInFlight(Payment payment) => _underWay.ById.ContainsKey(payment.Id);
 
@@ -327,6 +333,7 @@ internal sealed partial class AccountState(IWalletStore store, WalletAccount acc
         Replica.MarkSaved(change.Notes.Select(entry => entry.Place));
         foreach (var payment in changed)
         {
+            OnCommitted?.Invoke(FindInFlightPayment(payment.Id), payment);
             TrackUnloggedSignature(payment);
             _lookups.Forget(payment.Id);
             _underWay.Put(payment);

@@ -70,6 +70,12 @@ public interface IWalletStore
     /// <summary>An account's payments that have ended in this block or a later one.</summary>
     Task<IReadOnlyList<Payment>> ListEndedFromAsync(string account, ulong block, CancellationToken cancellationToken);
 
+    /// <summary>Counts all accounts' payments that have not ended, by state.</summary>
+    Task<IReadOnlyDictionary<PaymentState, long>> CountUnderWayAsync(CancellationToken cancellationToken);
+
+    /// <summary>All accounts' payments that have not ended. Of those that only wait for finality, just each account's first.</summary>
+    Task<IReadOnlyList<Payment>> ListWaitingAsync(CancellationToken cancellationToken);
+
     /// <summary>An account's payments that have not ended.</summary>
     Task<IReadOnlyList<Payment>> ListUnderWayAsync(string account, CancellationToken cancellationToken);
 }

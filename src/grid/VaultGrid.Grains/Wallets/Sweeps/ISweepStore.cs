@@ -40,6 +40,12 @@ public interface ISweepStore
     /// <summary>An account's sweeps that have not ended, oldest first.</summary>
     Task<IReadOnlyList<Sweep>> ListUnderWayAsync(string account, CancellationToken cancellationToken);
 
+    /// <summary>The oldest sweep of each account that has not ended.</summary>
+    Task<IReadOnlyList<Sweep>> ListOldestAsync(CancellationToken cancellationToken);
+
+    /// <summary>Each account's oldest deposit in the queue, in the asset of its last sweep, unless a pass has found it too small.</summary>
+    Task<IReadOnlyList<Movement>> ListNextAsync(CancellationToken cancellationToken);
+
     /// <summary>The newest sweep of a <see cref="Sweep.Place"/>.</summary>
     Task<Sweep?> FindLastAsync(string account, string place, CancellationToken cancellationToken);
 }

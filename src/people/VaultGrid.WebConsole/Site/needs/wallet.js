@@ -1,10 +1,9 @@
-// Payments that don't get on, and deposits that aren't seen.
+// Payments that don't get on, and deposits that are held.
 import { orProblem } from '../api.js';
 import { badge } from '../ui/layout.js';
 import { count, said, sentence } from '../ui/text.js';
 import { HOUR, msUntil, relative } from '../ui/time.js';
-import { listAccounts, openPaymentsOf, watchOf } from '../wallet/accounts.js';
-import { ledgerOf } from '../wallet/ledger.js';
+import { listAccounts, openPaymentsOf } from '../wallet/accounts.js';
 import { inShort, paymentPage } from '../wallet/payments.js';
 import { detailOf } from '../words.js';
 import { depositNeeds, heldDepositsOf } from './deposits.js';
@@ -14,8 +13,7 @@ const PAYMENTS_SHOWN = 5;
 const SLOW_MS = HOUR;
 
 async function lookAt(account, isFirstOfKey) {
-  const [watch, payments] = await Promise.all([watchOf(account), openPaymentsOf(account)]);
-  return { watch, payments, held: isFirstOfKey ? await heldDepositsOf(account) : [] };
+  return { payments: await openPaymentsOf(account), held: isFirstOfKey ? await heldDepositsOf(account) : [] };
 }
 
 export async function askAccounts() {
@@ -25,8 +23,7 @@ export async function askAccounts() {
   // One after the other, so that a desk with many accounts stays within a caller's limits at the relay.
   for (const account of page.items) {
     const isFirstOfKey = accounts.every(other => other.key !== account.key || other.problem);
-    const [{ waits }, seen] = await Promise.all([ledgerOf(account), orProblem(lookAt(account, isFirstOfKey))]);
-    accounts.push({ payments: [], held: [], ...account, waits, ...seen });
+    accounts.push({ payments: [], held: [], ...account, ...(await orProblem(lookAt(account, isFirstOfKey))) });
   }
   return { accounts, hasMore: Boolean(page.next) };
 }
@@ -52,39 +49,19 @@ function paymentNeed(payment) {
   };
 }
 
-function accountNeeds({ name, alarm, waits, problem, payments }) {
+function accountNeeds({ name, problem, payments }) {
   const troubled = payments.filter(troubleOf).sort((one, other) => Date.parse(one.ordered) - Date.parse(other.ordered));
   const others = troubled.length - PAYMENTS_SHOWN;
   const need = (tone, title, about) => ({ tone, icon: 'alert', path: `wallet/${name}`, title, about: sentence(about) });
   return [
-    alarm && need('bad', ['The chain has lost a final payment of ', said(name)], alarm),
-    waits && need('bad', [said(name), ' pays nothing now'], waits),
     problem && need('warn', ['Nothing is known of ', said(name), ' now'], problem.message),
     ...troubled.slice(0, PAYMENTS_SHOWN).map(paymentNeed),
     others > 0 && need('warn', [`${count(others, 'more payment')} stuck in `, said(name)]),
   ];
 }
 
-function watcherNeed(watch) {
-  const tone = watch.alarm ? 'bad' : 'warn';
-  return {
-    tone,
-    icon: 'alert',
-    path: `wallet/${watch.account}/deposits`,
-    title: `The watcher of ${watch.chain} has stopped`,
-    about: sentence(watch.alarm ?? watch.problem),
-    badges: badge('no deposits are credited', tone),
-  };
-}
-
 export function walletNeeds({ accounts, hasMore }) {
-  // One watcher serves all accounts of a chain.
-  const stopped = accounts
-    .map(account => account.watch)
-    .filter(watch => watch?.isWatched && (watch.alarm || watch.problem));
-  const watchers = new Map(stopped.map(watch => [watch.chain, watch]));
   return [
-    ...[...watchers.values()].map(watcherNeed),
     ...accounts.flatMap(accountNeeds),
     ...depositNeeds(accounts.flatMap(account => account.held)),
     hasMore && {

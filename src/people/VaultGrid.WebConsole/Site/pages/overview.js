@@ -1,5 +1,6 @@
 // The desk's first page: what needs somebody, the balances, and then how the grid is doing.
 import { clustersOf, get, optional } from '../api.js';
+import { askChecks, checkNeeds } from '../needs/checks.js';
 import { askExpiries, expiryNeeds, gridNeeds } from '../needs/grid.js';
 import { askSafety, keyNeeds } from '../needs/keys.js';
 import { askLimits, limitNeeds } from '../needs/limits.js';
@@ -40,6 +41,7 @@ async function askNeeds(caller) {
   const blocked = wallet.then(blockedPayments, () => []);
   const sources = {
     'the grid': askGridNeeds(),
+    'the checks': askChecks().then(checkNeeds),
     'what expires': askExpiries().then(expiryNeeds),
     requests: askOpenRequests(caller).then(async open => requestNeeds(open, await blocked)),
     'the wallet': wallet.then(walletNeeds),

@@ -41,6 +41,7 @@ internal static class OperationRules
         Rule(ExpiryOperations.ListExpiries, ExpiryRules.ListAsync),
         Rule(ExpiryOperations.ReportCertificates, ExpiryRules.ReportAsync),
         Rule(ExpiryOperations.GetCertificate, ExpiryRules.GetAsync),
+        Rule(NodeOperations.GetChecks, (call, _) => CheckRules.GetAsync(call)),
         Rule(GridOperations.GetRights, (call, _) => RightsAsync(call)),
         Rule(DeviceOperations.RegisterDevice, RegisterDeviceAsync),
     ]);

@@ -5,7 +5,7 @@ using static VaultGrid.Client.Operations.Route;
 
 namespace VaultGrid.Client.Operations;
 
-/// <summary><c>/v1/clusters/{cluster}/nodes/{node}</c> and <c>/v1/hosts</c></summary>
+/// <summary><c>/v1/clusters/{cluster}/nodes/{node}</c>, <c>/v1/hosts</c> and <c>/v1/checks</c></summary>
 internal static class NodeOperations
 {
     public static readonly OperationGroup Group = new("nodes");
@@ -24,6 +24,14 @@ internal static class NodeOperations
         Route = Get("/hosts"),
         Needs = _ => On(Right.See, RightsScope.Grid),
         Call = (grid, _, cancel) => grid.GetHostsAsync(cancel),
+    };
+
+    public static readonly Operation<Done, GridChecks> GetChecks = new(Group)
+    {
+        Summary = "The grid's checks of itself, run now: blocks, payments, deposits, sweeps, webhooks, silos, jobs, disks; its own word.",
+        Route = Get("/checks"),
+        Needs = _ => new SeeAnything("any cluster").AndRule(),
+        Call = (grid, _, cancel) => grid.GetChecksAsync(cancel),
     };
 
     public static readonly Operation<(NodeId Node, NodeProvisioning Body), CertificateRequest> ProvisionNode = new(Group)

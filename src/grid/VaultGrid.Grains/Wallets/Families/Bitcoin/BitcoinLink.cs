@@ -19,6 +19,9 @@ internal sealed class BitcoinLink(string name, ChainSettings settings, TimeProvi
 
     public override bool IsReadInOrder => true;
 
+    // Blocks come by chance, and twelve times their mean distance passes about once in three years.
+    public override TimeSpan LongestBlockTime => TimeSpan.FromHours(2);
+
     public override IPrunedHistory PrunedHistory => this;
 
     public override string FirstImportedPath => "m";
@@ -80,6 +83,8 @@ internal sealed class BitcoinLink(string name, ChainSettings settings, TimeProvi
     public override Task<ChainExamination> ExamineAsync() => _client.ExamineAsync();
 
     public override Task<Outcome<ulong>> HeightAsync() => _client.HeightAsync();
+
+    public override Task<Outcome<ulong>> GlimpseHeightAsync() => _client.GlimpseHeightAsync();
 
     public override Task<Outcome<string>> BlockHashAsync(ulong height) => _client.BlockHashAsync(height);
 

@@ -27,6 +27,8 @@ internal sealed class EvmLink : BlockchainAdapter, IBalanceHistory
 
     public override bool IsReadInOrder => false;
 
+    public override TimeSpan LongestBlockTime => TimeSpan.FromMinutes(2);
+
     public override string? Unprofiled =>
         EvmProfile.Of(_client.Settings) is null
             ? $"{Id} has no profile that says what its blocks mean: set VaultGrid:Chains:{Name}:Profile to one of {EvmProfile.Names}"
@@ -71,6 +73,8 @@ internal sealed class EvmLink : BlockchainAdapter, IBalanceHistory
     public override Task<ChainExamination> ExamineAsync() => _client.ExamineAsync();
 
     public override Task<Outcome<ulong>> HeightAsync() => _client.HeightAsync();
+
+    public override Task<Outcome<ulong>> GlimpseHeightAsync() => _client.GlimpseHeightAsync();
 
     public override Task<Outcome<ulong>> FinalHeightAsync() => _client.FinalHeightAsync();
 

@@ -71,7 +71,8 @@ internal sealed class PaymentTracker(
 
     private async Task<Refusal?> TrackDueAsync(bool isFullPoll, CancellationToken cancellationToken)
     {
-        if (!(await chain.Watch.HeadAsync()).Is(out var head, out var refusal))
+        var asking = state.HasUnderWay ? chain.Watch.HeadAsync() : chain.Watch.RecentHeadAsync();
+        if (!(await asking).Is(out var head, out var refusal))
             return refusal;
         if (await finality.CheckAsync(head) is { } doubt)
             return doubt;
