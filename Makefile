@@ -9,7 +9,7 @@ export CONFIGURATION
 # Analyzers take as long as the compiler. ANALYZE=1 runs them, as .ci/run does; so do editors and a plain `dotnet build`.
 export RunAnalyzers := $(if $(filter 1,$(ANALYZE)),true,false)
 
-.PHONY: help format lint build programs demo device enclave image test-image docs footprint counts picture precompiled test test-grids test-slow test-all conformance simulate chaos silos sites manifests kubernetes systemd fuzz mutate mistakes bench timing up install packages typescript clean setup
+.PHONY: help format lint build programs demo device enclave image test-image docs footprint counts picture precompiled test test-grids test-slow test-all conformance simulate chaos drill silos sites manifests kubernetes systemd fuzz mutate mistakes bench timing up install packages typescript clean setup
 .DEFAULT_GOAL := help
 
 help: ## say what there is
@@ -101,6 +101,10 @@ HOURS ?= 1
 
 chaos: precompiled ## kill enclaves, silo, everything under load, ROUNDS times (200)
 	@VAULTGRID_CHAOS_ROUNDS=$(ROUNDS) eng/only VaultGrid.Operations.Tests -class '*ChaosTests'
+
+drill: precompiled ## pay through a switchover, a restore, full disks and a halted chain, and see Prometheus's alerts come and go (root)
+	@eng/setup drill
+	@eng/only VaultGrid.Grains.Tests -explicit only -showLiveOutput -class '*.DrillTests'
 
 silos: ## kill, add and replace silos under load, into a version with other messages
 	@eng/setup test

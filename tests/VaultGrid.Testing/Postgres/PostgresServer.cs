@@ -29,6 +29,9 @@ public sealed class PostgresServer : IAsyncDisposable
     /// <summary>The directory of its socket.</summary>
     public string Host => _directory.FullName;
 
+    /// <summary>False once it has ended, as it does when its disk has no room for the write-ahead log.</summary>
+    public bool IsRunning => _process is { HasExited: false };
+
     /// <summary>Makes and starts a server.</summary>
     /// <param name="safe">False gives up durability for speed: for tests that don't crash it.</param>
     /// <exception cref="InvalidOperationException">A PostgreSQL program failed; its output is in the message.</exception>
