@@ -41,8 +41,9 @@ store:
   years: 3
   # The claims' size, in place of the calculation.
   size: ""
-  # Without either, the claims that exist keep this size, since not every storage class can grow one. Empty means 10000 payments a day.
-  existingSize: 1Gi
+  # Without either, claims keep the size that they always had, since not every storage class can grow one.
+  # For a new installation, `grid init` empties this, which means 10000 payments a day.
+  defaultSize: 1Gi
   # The cluster's default class, unless given.
   storageClass: ""
 

@@ -55,7 +55,7 @@ const issued = (certificate) => {
 const tree = new Tree();
 const chains = new Map();
 const checkpoints = new Map();
-let log, ends = 0, signatures = 0, noted = 0;
+let log, from = 0, ends = 0, signatures = 0, noted = 0;
 for await (const line of createInterface({ input: createReadStream(exported), crlfDelay: Infinity })) {
   const { log: opening, start, end, entry: e } = JSON.parse(line);
   if (opening) {
@@ -69,6 +69,7 @@ for await (const line of createInterface({ input: createReadStream(exported), cr
       chains.set(chain, { id, certificate, number: 0, covered: 0, hash: sha256(Buffer.from('VaultGrid/v1/audit-genesis\0'), sha256(spki)), at: '1970-01-01T00:00:00Z' });
     }
   } else if (start) {
+    from = start.size;
     Object.assign(tree, { size: BigInt(start.size), edge: start.edge.map(raw) });
     for (const { chain, number, hash } of start.chains)
       Object.assign(chains.get(chain) ?? fail('the start names an unknown chain'), { number, covered: number, hash: raw(hash) });
@@ -127,4 +128,4 @@ if (proven) {
   included = proof.position;
 }
 
-console.log(JSON.stringify({ entries: Number(tree.size), signatures, ends, checkpoints: noted, included }));
+console.log(JSON.stringify({ entries: Number(tree.size) - from, from, signatures, ends, checkpoints: noted, included }));

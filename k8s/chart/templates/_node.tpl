@@ -111,8 +111,8 @@ podAntiAffinity:
 {{- $store := .Values.store }}
 {{- if $store.size }}
 {{- $store.size }}
-{{- else if and $store.existingSize (not $store.paymentsPerDay) }}
-{{- $store.existingSize }}
+{{- else if and $store.defaultSize (not $store.paymentsPerDay) }}
+{{- $store.defaultSize }}
 {{- else }}
 {{- $ledgers := mul ($store.paymentsPerDay | default 10000) 365 ($store.years | default 3) 1600 }}
 {{- $bytes := div (mul (add $ledgers (mul .Values.enclave.auditLimit 1048576)) 4) 3 }}

@@ -49,6 +49,42 @@ public sealed class GridCheckTests : PayingDeskTests
         Assert.Empty(await FaultsAsync("payments"));
     }
 
+    [Fact]
+    public async Task Wait_for_finality_warns_after_hours_whatever_hiccups_come_between()
+    {
+        await OpenPayingDeskAsync(Plain);
+        await Business.Deposits.AddressAsync(Desk.Hot, World.Dice.For("customer"));
+        Chain.IsHalted = true;
+        await PayByOwnCallAsync("unfinal");
+        await UntilAsync("unfinal", Sent);
+        Chain.Ledger.Mine();
+        for (var round = 0; round < 2; round++)
+        {
+            await World.SleepAsync(40);
+            Scene.Leap(TimeSpan.FromHours(3.5));
+            Chain.Ledger.Nodes.ToList().ForEach(node => node.IsDown = true);
+            await World.SleepAsync(20);
+            Chain.Ledger.Nodes.ToList().ForEach(node => node.IsDown = false);
+        }
+
+        await World.SleepAsync(40);
+        Assert.Equal(["warning account hot: payment unfinal is still included after 7 hours"], await FaultsAsync("payments"));
+        Assert.Contains($"warning chain {Chain.Id}: its newest block is 7 hours old", await FaultsAsync("deposits"));
+    }
+
+    [Fact]
+    public async Task Order_that_its_caller_signs_late_is_no_failure()
+    {
+        await OpenPayingDeskAsync(Plain);
+        var order = OrderOf("late", "0.1") with { CallerSigns = true, Expires = World.Clock.GetUtcNow().AddHours(1) };
+        await Wallet.SendAsync(Hot, order, Cancellation).OrSetback();
+
+        await World.SleepAsync(6 * 60);
+
+        Assert.Equal(Unsigned, (await GetAsync("late")).State);
+        Assert.Empty(await FaultsAsync("payments"));
+    }
+
     [Theory, InlineData(false), InlineData(true)]
     public async Task Halted_chain_fails_unless_it_makes_blocks_on_demand(bool isOnDemand)
     {

@@ -163,12 +163,14 @@ public sealed class DrillTests(ITestOutputHelper output) : IAsyncDisposable
 
     private async Task FillDatabaseDiskAsync()
     {
+        string[] alerts = ["VaultGridCheckFailing", "VaultGridChecksSilent"];
+        await EndsAsync(alerts);
         await _second.CrashAsync();
         await _databaseDisk.LeaveAsync(free: 1);
         await _second.StartAgainAsync();
         await Command.RunAsync("bash", ["-c", "cat /dev/zero > \"$1/data/ballast\"", "-", _second.Host]);
         await StallsAsync();
-        await FiresAsync("VaultGridRefusingWork");
+        await FiresAsync(alerts);
         await _databaseDisk.EnlargeAsync();
         if (!_second.IsRunning)
             await _second.StartAgainAsync();
@@ -223,7 +225,7 @@ public sealed class DrillTests(ITestOutputHelper output) : IAsyncDisposable
         UntilAsync($"{string.Join(" or ", anyOf)} fires", async () => (await _prometheus.FiringAsync()).Intersect(anyOf).Any());
 
     private Task EndsAsync(params string[] alerts) =>
-        UntilAsync($"{string.Join(" and ", alerts)} has ended", async () => !(await _prometheus.FiringAsync()).Intersect(alerts).Any());
+        UntilAsync($"{string.Join(" and ", alerts)} ended", async () => !(await _prometheus.FiringAsync()).Intersect(alerts).Any());
 
     private async Task UntilAsync(string what, Func<Task<bool>> holds)
     {

@@ -157,4 +157,8 @@ public sealed record WatchReport
     /// <summary>What screening keeps from the sweeps of the account that was asked about.</summary>
     [Id(9)]
     public ImmutableList<HeldSum>? LeftOut { get; init; }
+
+    /// <summary>When the newest block was made that it has read since it started.</summary>
+    [Id(10)]
+    public DateTimeOffset? TipTime { get; init; }
 }

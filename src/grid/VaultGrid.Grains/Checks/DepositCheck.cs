@@ -32,7 +32,7 @@ internal sealed class DepositCheck(IGrainFactory grains, IDepositStore store, Wa
 
     private async Task<IEnumerable<CheckFinding>> JudgeAsync(WalletAccount first)
     {
-        var answer = await grains.GetGrain<IChainWatcherGrain>(first.Chain).ReportAsync(CancellationToken.None);
+        var answer = await grains.GetGrain<IChainWatcherGrain>(first.Chain).ReportOrWakeAsync(CancellationToken.None);
         if (answer.Value is not { } report)
             return
             [
@@ -62,6 +62,13 @@ internal sealed class DepositCheck(IGrainFactory grains, IDepositStore store, Wa
             yield return Warning(
                 $"its watcher has been behind for {(now - report.CaughtUp).InWords()}",
                 $"'{command}' shows how far it is"
+            );
+
+        // Nodes that fall behind may still bring a block now and then.
+        if (chains.Find(first.Chain).Value is { MakesBlocksOnDemand: false } chain && now - report.TipTime > 3 * chain.LongestBlockTime)
+            yield return Warning(
+                $"its newest block is {(now - report.TipTime!.Value).InWords()} old",
+                "mend or replace the blockchain nodes"
             );
         if (report.Warning is { } warning)
             yield return Warning("it is read like Ethereum", warning);

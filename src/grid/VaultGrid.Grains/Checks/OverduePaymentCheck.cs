@@ -10,8 +10,7 @@ internal sealed class OverduePaymentCheck(IWalletStore store, WalletChains chain
 {
     private static readonly TimeSpan UntilSent = TimeSpan.FromMinutes(5);
 
-    // When each payment was last seen in a normal wait. Its minutes count from then, or else from its order.
-    private Dictionary<(string Account, long Number), DateTimeOffset> _lastNormalWait = [];
+    private Dictionary<(string Account, long Number), Waiting> _waits = [];
 
     public string Name => "payments";
 
@@ -25,9 +24,7 @@ internal sealed class OverduePaymentCheck(IWalletStore store, WalletChains chain
             .. from alike in payments.GroupBy(payment => payment.State)
             select new OpenPayments(alike.Key, counts.GetValueOrDefault(alike.Key), alike.Min(payment => payment.Ordered)),
         ];
-        _lastNormalWait = payments.ToDictionary(KeyOf, payment =>
-            IsNormalWait(payment) ? now : _lastNormalWait.GetValueOrDefault(KeyOf(payment), payment.Ordered)
-        );
+        _waits = payments.ToDictionary(KeyOf, payment => WaitOf(payment, now));
         List<CheckFinding> findings =
         [
             .. from payment in payments
@@ -49,6 +46,7 @@ internal sealed class OverduePaymentCheck(IWalletStore store, WalletChains chain
 
             // A signed payment is stuck, even if its replacement only waits for approvals.
             ReasonKind.ApprovalsMissing
+            or ReasonKind.CallerSignature
             or ReasonKind.Delay
             or ReasonKind.ScreeningPending
             or ReasonKind.Frozen
@@ -69,17 +67,32 @@ internal sealed class OverduePaymentCheck(IWalletStore store, WalletChains chain
         );
     }
 
+    private Waiting WaitOf(Payment payment, DateTimeOffset now)
+    {
+        var before = _waits.GetValueOrDefault(KeyOf(payment));
+        return new(
+            LastNormal: IsNormalWait(payment) ? now : before?.LastNormal ?? payment.Ordered,
+            Included: payment.State == PaymentState.Included ? before?.Included ?? payment.Changed : null
+        );
+    }
+
     private CheckLevel LevelOf(Payment payment, DateTimeOffset now)
     {
+        var wait = _waits[KeyOf(payment)];
         if (IsNormalWait(payment))
         {
-            var since = payment.State == PaymentState.Included ? payment.Changed : payment.WaitReason()?.Until ?? payment.Ordered;
+            var since = wait.Included ?? payment.WaitReason()?.Until ?? payment.Ordered;
             return now - since > Findings.LongestNormalWait ? CheckLevel.Warning : CheckLevel.Ok;
         }
 
         var waitsForBlock =
             payment.State is PaymentState.Sent or PaymentState.Unknown || payment.WaitReason()?.Kind == ReasonKind.EarlierPayment;
         var blockTime = waitsForBlock && chains.Find(payment.Chain).Is(out var chain, out _) ? chain.LongestBlockTime : TimeSpan.Zero;
-        return now - _lastNormalWait[KeyOf(payment)] > UntilSent + blockTime ? CheckLevel.Failed : CheckLevel.Ok;
+        return now - wait.LastNormal > UntilSent + blockTime ? CheckLevel.Failed : CheckLevel.Ok;
     }
+
+    /// <summary>The times from which a payment's waits count. Its own time of change won't do, since every hindrance sets that.</summary>
+    /// <param name="LastNormal">When it was last seen in a normal wait, or else ordered.</param>
+    /// <param name="Included">Since when it is known to be in a block.</param>
+    private sealed record Waiting(DateTimeOffset LastNormal, DateTimeOffset? Included);
 }

@@ -22,6 +22,6 @@ internal sealed class AccountWaker(IGrainFactory grains, IWalletStore store, Wal
         await JobItems.ProcessAllAsync(accounts, AtOnce, ResumeAsync, cancellationToken);
 
         Task ResumeAsync(WalletAccount account) =>
-            grains.GetGrain<IWalletAccountGrain>(account.Name).ResumeAsync(account.Version, cancellationToken);
+            grains.GetGrain<IWalletAccountGrain>(account.Name).ResumeOrWakeAsync(account.Version, cancellationToken);
     }
 }

@@ -25,7 +25,7 @@ internal sealed class WatcherWaker(IGrainFactory grains, IDepositStore store, Sc
     private async Task WakeAsync(ChainWatchState watch, CancellationToken cancellationToken)
     {
         metrics.Expect(watch);
-        var answer = await grains.GetGrain<IChainWatcherGrain>(watch.Chain).ReportAsync(cancellationToken);
+        var answer = await grains.GetGrain<IChainWatcherGrain>(watch.Chain).ReportOrWakeAsync(cancellationToken);
         if (answer.Value is { } report)
             metrics.Set(report);
     }

@@ -17,7 +17,9 @@ internal sealed class AuditExportCommand()
     protected override async Task<Report> RunAsync(Invocation run)
     {
         var path = OutputFiles.Check(run.Get(_out));
-        var start = await AuditFile.EndOfAsync(run.Get(_after), run.Get(_cluster));
+        var start = run.Get(_after) is { } earlier
+            ? await AuditFile.EndOfAsync(earlier, run.Get(_cluster), run.GridAuthorities.Current)
+            : AuditStart.Beginning;
         var source = await CoverageText.AskAsync(run, run.Get(_cluster), start);
         var entries = await AuditFile.WriteAsync(path, source, run.Cancellation);
         var report = new Report(

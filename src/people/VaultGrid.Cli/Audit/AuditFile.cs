@@ -4,6 +4,7 @@ using System.Text.Json.Nodes;
 using VaultGrid.Cli.Files;
 using VaultGrid.Client;
 using VaultGrid.Client.Json;
+using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Cli.Audit;
 
@@ -86,15 +87,15 @@ internal static class AuditFile
         return new AuditSource(log ?? throw Damaged(path, "its first line is no log"), ends, EntriesAsync(path)) { Start = start };
     }
 
-    /// <summary>Where the export that follows this one begins; the log's beginning without a file.</summary>
-    public static async Task<AuditStart> EndOfAsync(string? path, ClusterId cluster)
+    /// <summary>Where the export that follows this one begins. The file is verified first, since nobody reads its entries again.</summary>
+    public static async Task<AuditStart> EndOfAsync(string path, ClusterId cluster, TrustedAuthorities trusted)
     {
-        if (path is null)
-            return AuditStart.Beginning;
         var earlier = Read(path);
         if (earlier.Log.Cluster != cluster)
             throw CommandEndedException.Usage($"{path} is an export of cluster {earlier.Log.Cluster}, not of {cluster}");
-        return (await earlier.FindEndAsync()).Is(out var end, out var refusal) ? end : throw Damaged(path, refusal.Detail);
+        if ((await earlier.VerifyAsync(trusted)).Refusal is { } refusal)
+            throw CommandEndedException.Refused(refusal with { Detail = $"{path} doesn't verify: {refusal.Detail}" });
+        return await Read(path).FindEndAsync().OrEnd();
     }
 
     private static async IAsyncEnumerable<Outcome<AuditEntryStatus>> EntriesAsync(string path)

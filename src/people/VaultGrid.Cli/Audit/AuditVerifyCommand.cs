@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using VaultGrid.Client;
+using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Cli.Audit;
 
@@ -44,33 +45,32 @@ internal sealed class AuditVerifyCommand()
         var bundle = run.Get(_authorities)
             ?? Grids.GridSettings.Of(run).Authorities
             ?? throw CommandEndedException.Usage("the CA bundle is not given", "give it by --authorities or --grid-authorities");
-        var source = export is not null ? await ReadAsync(export, run.Get(_after)) : await AskAsync(run, cluster!.Value);
-        var report = Told(await source.VerifyAsync(run.ReadTrusted(bundle, run.IsGiven(_authorities))).OrEnd(), source.Start.Size);
-        if (source.Start.Size > 0 && run.Get(_after) is null)
-            run.Screen.Progress($"warning: {export} continues an earlier export: name that by --after, or its start is its own word");
+        var exported = export is null ? null : AuditFile.Read(export);
+        var start = run.Get(_after) is { } earlier
+            ? await AuditFile.EndOfAsync(earlier, cluster ?? exported!.Log.Cluster, Trusted())
+            : AuditStart.Beginning;
+        if (exported is not null)
+            DemandStart(exported, start, export!, run.Get(_after));
+        var source = exported ?? await CoverageText.AskAsync(run, cluster!.Value, start);
+        var report = Told(await source.VerifyAsync(Trusted()).OrEnd(), start.Size);
         if (run.Pins is { } pins)
             NameFormerDevices(report, source, pins.Current);
         return export is not null ? CoverageText.OfExport(run, source, report) : CoverageText.OfGrid(run, source, report);
+
+        // Read anew each time, since the grid may have brought newer CAs.
+        TrustedAuthorities Trusted() => run.ReadTrusted(bundle, run.IsGiven(_authorities));
     }
 
-    private async Task<AuditSource> AskAsync(Invocation run, ClusterId cluster)
+    // An export's own word on where it starts would let anybody cut its first entries off.
+    private static void DemandStart(AuditSource source, AuditStart start, string export, string? earlier)
     {
-        var start = await AuditFile.EndOfAsync(run.Get(_after), cluster);
-        return await CoverageText.AskAsync(run, cluster, start);
-    }
-
-    private static async Task<AuditSource> ReadAsync(string export, string? after)
-    {
-        var source = AuditFile.Read(export);
-        if (after is null)
-            return source;
-        var start = await AuditFile.EndOfAsync(after, source.Log.Cluster);
         if (JsonNode.DeepEquals(AuditStartJson.Write(start), AuditStartJson.Write(source.Start)))
-            return source;
-        var why = start.Size == source.Start.Size ? "it starts from other entries" : $"it starts at position {source.Start.Size}";
-        throw CommandEndedException.Refused(
-            new Refusal(RefusalCode.AuditTampered, $"{export} doesn't continue {after}, which has a log of {start.Size} entries: {why}")
-        );
+            return;
+        var why =
+            earlier is null ? $"{export} lacks the log's first {source.Start.Size} entries: name the export before it by --after"
+            : start.Size == source.Start.Size ? $"{export} doesn't continue {earlier}: it starts from other entries"
+            : $"{export} doesn't continue {earlier}, which ends at position {start.Size}: it starts at {source.Start.Size}";
+        throw CommandEndedException.Refused(new Refusal(RefusalCode.AuditTruncated, why));
     }
 
     // A replaced node's chain stays unconfirmed for good, under the number that its successor has now.

@@ -92,8 +92,10 @@ internal sealed class GridUpCommand()
             throw CommandEndedException.Usage("--metrics-port is 1 to 65535");
         if (run.Get(_chainPort) is < 0 or > 65535)
             throw CommandEndedException.Usage("--chain-port is 0 to 65535");
-        if (run.Get(_database) is { } database && !database.Contains('=', StringComparison.Ordinal))
-            throw CommandEndedException.Usage("--database is a connection string, such as 'Host=localhost;Username=me;Database=grid'");
+        if (run.Get(_database) is { } database && database.AsSpan().IndexOfAny('=', '/') < 0)
+            throw CommandEndedException.Usage(
+                "--database is a postgres:// URL or a connection string, such as 'Host=localhost;Username=me;Database=grid'"
+            );
         try
         {
             var leftSites = run.Get(_directory) is { } directory ? LeftSites.Find(directory) : null;

@@ -1,5 +1,3 @@
-using Riok.Mapperly.Abstractions;
-
 namespace VaultGrid.Client.Grains;
 
 internal static partial class Mapping

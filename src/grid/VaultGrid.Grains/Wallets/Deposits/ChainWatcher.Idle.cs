@@ -14,9 +14,11 @@ internal sealed partial class ChainWatcher
     // Null where the store has to tell.
     private bool? _hasDueMovements;
 
-    // The time of the newest block that was read, and its distance from the block before. Two gaps, since a missed slot makes one long.
-    private DateTimeOffset? _blockTime;
+    // The times between the last three blocks. Two gaps, since a missed slot makes one long.
     private (TimeSpan Last, TimeSpan Former) _blockGaps;
+
+    /// <summary>When the newest block was made that this activation has read.</summary>
+    public DateTimeOffset? TipTime { get; private set; }
 
     /// <summary>The time until the next poll. An idle watcher looks four times for a block.</summary>
     public TimeSpan Pause
@@ -47,11 +49,19 @@ internal sealed partial class ChainWatcher
         var step = await StepAsync(cancellationToken);
         if (step is { Refusal: null, Value: false } && _isAtHead && _state is { Unread: [], Rescans: [], Holds: null })
         {
-            _hasDueMovements ??= await store.ListDueAsync(chain.Id, long.MaxValue, limit: 1, cancellationToken) is not [];
+            _hasDueMovements ??= await FindDueMovementsAsync(cancellationToken);
             _idleSince = _hasDueMovements is false ? time.GetTimestamp() : null;
         }
 
         return step;
+    }
+
+    // Null where a verdict was committed meanwhile, which may have made a deposit due.
+    private async Task<bool?> FindDueMovementsAsync(CancellationToken cancellationToken)
+    {
+        var version = _state.Version;
+        var due = await store.ListDueAsync(chain.Id, long.MaxValue, limit: 1, cancellationToken);
+        return _state.Version == version ? due.Count > 0 : null;
     }
 
     // True where the chain has only grown by blocks that move nothing of the wallet's. A whole step deals with anything else.
@@ -77,5 +87,5 @@ internal sealed partial class ChainWatcher
         return asking;
     }
 
-    private void NoteBlockTime(DateTimeOffset made) => (_blockGaps, _blockTime) = ((made - (_blockTime ?? made), _blockGaps.Last), made);
+    private void NoteBlockTime(DateTimeOffset made) => (_blockGaps, TipTime) = ((made - (TipTime ?? made), _blockGaps.Last), made);
 }

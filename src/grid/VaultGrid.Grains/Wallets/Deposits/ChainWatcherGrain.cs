@@ -72,6 +72,8 @@ internal sealed partial class ChainWatcherGrain(
         if (command is not null)
         {
             var refused = await command(watcher);
+            if (watcher.Pause > chain.PollInterval)
+                _following.Timer?.Change(TimeSpan.Zero, chain.PollInterval);
             watcher.Hurry();
             if (refused is not null)
                 return refused;
@@ -89,6 +91,7 @@ internal sealed partial class ChainWatcherGrain(
             State = state,
             Head = watcher.Head,
             CaughtUp = watcher.CaughtUp,
+            TipTime = watcher.TipTime,
             Problem = (_following.Trouble ?? _catchingUp.Trouble)?.Detail,
             WantsTraces = chain.WantsTraces,
             Warning = state is null ? null : chain.Unprofiled,

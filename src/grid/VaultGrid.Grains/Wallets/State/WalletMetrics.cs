@@ -3,7 +3,7 @@ using Microsoft.Extensions.Hosting;
 
 namespace VaultGrid.Grains.Wallets;
 
-/// <summary>Counts the moves of payments and deposits that this silo commits. Every count starts at zero, so the first move shows.</summary>
+/// <summary>Counts the moves of payments and deposits that this silo commits. Each count starts at zero, so the first shows.</summary>
 public sealed class WalletMetrics : IHostedService
 {
     internal const string Name = "VaultGrid.Wallet";

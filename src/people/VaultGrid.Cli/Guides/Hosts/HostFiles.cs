@@ -48,7 +48,7 @@ internal static class HostFiles
                 break;
 
             case Deployment.Kubernetes:
-                Put(turn, "values.json", settings.Values);
+                PutValues(turn, settings.Values);
                 PutScript(turn, "kubernetes.sh", "install", host);
                 turn.Ask($"read {directory}/install, which says what else it needs, and run it with the path of the chart");
                 turn.Ask("later, read the device keys with: kubectl -n vaultgrid-cluster-1 logs node-1-0 -c enclave, and so on");
@@ -64,6 +64,16 @@ internal static class HostFiles
     private static void Put(Turn turn, string name, string text) => DurableFile.Write(PathOf(turn, name), text);
 
     private static void Put(Turn turn, string name, JsonObject json) => Put(turn, name, json.ToJsonString(Indented) + "\n");
+
+    // A new installation's volumes are sized from the load. Those of an earlier one stay, since not every storage class can grow them.
+    private static void PutValues(Turn turn, JsonObject values)
+    {
+        const string Name = "values.json",
+            Setting = "defaultSize";
+        if (!File.Exists(PathOf(turn, Name)) || File.ReadAllText(PathOf(turn, Name)).Contains(Setting, StringComparison.Ordinal))
+            values["store"] = new JsonObject { [Setting] = "" };
+        Put(turn, Name, values);
+    }
 
     private static void PutSettings(Turn turn, string name, JsonObject settings, bool keepsExisting)
     {

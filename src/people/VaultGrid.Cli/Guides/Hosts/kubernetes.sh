@@ -19,11 +19,7 @@ values=("${@:2}" -f "$here/values.json")
 # Wrong values are found before anything is made.
 helm template "$chart" "${values[@]}" >/dev/null
 kubectl apply -f "$chart/../guard.yaml"
-
-# Unless your values give a size, claims that exist keep theirs, and new ones last for 10,000 payments a day.
-claimed=$(kubectl -n "vaultgrid-cluster-${nodes[0]%-*}" get pvc "store-node-${nodes[0]#*-}" --ignore-not-found \
-  -o 'jsonpath={.spec.resources.requests.storage}')
-helm template "$chart" "${values[@]}" --set-string "store.existingSize=$claimed" --set part=kept | kubectl apply -f -
+helm template "$chart" "${values[@]}" --set part=kept | kubectl apply -f -
 
 secret() {
   local found

@@ -16,7 +16,8 @@ internal static class CheckRules
 
     private static CheckStatus? Seen(CheckStatus finding, List<WalletAccountStatus> accounts)
     {
-        if (accounts.Exists(account => account.Name == finding.Account))
+        var hasNotRun = finding is { Status: "unchecked", Subject: VaultGrid.Grains.CheckFinding.Grid };
+        if (hasNotRun || accounts.Exists(account => account.Name == finding.Account))
             return finding;
 
         // The way out names somebody else's account.
