@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using VaultGrid.Client;
 using VaultGrid.Crypto.Ethereum;
 
 namespace VaultGrid.Grains.Tests.Drill;
