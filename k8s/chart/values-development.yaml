@@ -1,8 +1,6 @@
 # One cluster and one relay on one host, with the images that this host has. Never for real keys.
 clusters: 1
 hosts: shared
-store:
-  size: 1Gi
 images:
   registry: vaultgrid
   pullPolicy: Never

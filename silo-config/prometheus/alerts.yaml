@@ -202,14 +202,14 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "No new block is seen on {{ $labels.subject }}"
-          description: "Mend or replace the blockchain nodes; 'vaultgrid doctor' says what they do. If the chain makes no empty blocks, set its BlocksOnDemand."
+          description: "Run 'vaultgrid doctor'. Unless the chain itself has halted, mend or replace the blockchain nodes. If it makes no empty blocks, set its BlocksOnDemand."
       - alert: VaultGridPaymentOverdue
         expr: max by (subject) (vaultgrid_check_status{check="payments"}) == 3
         for: 2m
         labels: { severity: critical }
         annotations:
           summary: "Payments of {{ $labels.subject }} stand still"
-          description: "'vaultgrid doctor' names the oldest, and 'vaultgrid wallet status ACCOUNT ID' says what ends its wait."
+          description: "'vaultgrid doctor' names the oldest, and 'vaultgrid wallet status ACCOUNT ID' says what it waits for."
       - alert: VaultGridPaymentWaiting
         expr: max by (subject) (vaultgrid_check_status{check="payments"}) == 2
         for: 5m

@@ -21,6 +21,7 @@ public sealed class DatabaseSettingsTests
     [InlineData("postgres:///grid?host=%2Frun%2Fpg&user=me&pgbouncer=true", "Host=/run/pg;Username=me;Database=grid")]
     [InlineData("postgres://db?sslmode=verify-full&channel_binding=require", "Host=db;SSL Mode=VerifyFull;Channel Binding=Require")]
     [InlineData("postgres://db?sslmode=require&sslrootcert=/ca.pem", "Host=db;SSL Mode=VerifyCA;Root Certificate=/ca.pem")]
+    [InlineData("postgres://%2Frun%2Fpg:5433/grid", "Host=/run/pg;Port=5433;Database=grid")]
     [InlineData("postgres://db?sslrootcert=system", "Host=db;SSL Mode=VerifyFull")]
     [InlineData("postgres://db?sslmode=verify-ca", "Host=db;SSL Mode=VerifyFull")]
     [InlineData("postgres://me:pw@db?application_name=silo@a", "Host=db;Username=me;Password=pw;Application Name=silo@a")]

@@ -153,7 +153,7 @@ public sealed class GridCheckTests : PayingDeskTests
         Business.Intake.IsAway = true;
         await PayByOwnCallAsync("unheard");
         await World.SleepAsync(170);
-        Assert.Matches("^warning webhook .*: an event has waited for 2 min or more$", Assert.Single(await FaultsAsync()));
+        Assert.Matches("^warning webhook .*: an event has waited for 2 min$", Assert.Single(await FaultsAsync()));
 
         Business.Intake.IsAway = false;
         await Business.Intake.AskForBacklogAsync();

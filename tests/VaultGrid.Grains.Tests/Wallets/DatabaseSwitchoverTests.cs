@@ -29,6 +29,12 @@ public sealed class DatabaseSwitchoverTests
         Assert.Equal(HttpStatusCode.ServiceUnavailable, await ReadinessAsync(grid.Local));
         Assert.Contains("is a standby", Assert.Single(await FailedChecksAsync(connection)), StringComparison.Ordinal);
         Assert.Empty(await FailedChecksAsync($"{connection};Host={first.Host},{second.Host}"));
+        var unusable = Assert.Single(await FailedChecksAsync($"{connection};Host={first.Host},{first.Host}/none"));
+        Assert.Matches("is a standby.*/none can't be used", unusable);
+        var withLostHost = await DatabasePreflight.ForSiloAsync($"{connection};Host={first.Host}/none,{second.Host}", null, Token);
+        Assert.Contains(withLostHost, check =>
+            check.Status == PreflightStatus.Warning && check.Detail.Contains("/none", StringComparison.Ordinal)
+        );
         Assert.False(HasLogged("The database is reachable again"));
 
         second.TakeAddressOf(first);

@@ -5,11 +5,16 @@ namespace VaultGrid.Grains.Checks;
 /// <summary>Each chain that has an account is in the settings, answers, and grows.</summary>
 internal sealed class BlockCheck(WalletChains chains, TimeProvider time) : IGridCheck
 {
+    private const string Halted =
+        "if a block explorer has later blocks, mend or replace the blockchain nodes; otherwise wait for the chain, "
+        + "or set its BlocksOnDemand if it makes no empty blocks";
+
     // An idle watcher's last look will do.
     private static readonly TimeSpan Recent = TimeSpan.FromSeconds(20);
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
 
-    private readonly Standstills<ulong> _heights = new(time);
+    // Each chain's height, and when that was first seen.
+    private readonly Dictionary<string, (ulong Height, long Since)> _heads = [];
 
     public string Name => "blocks";
 
@@ -28,12 +33,11 @@ internal sealed class BlockCheck(WalletChains chains, TimeProvider time) : IGrid
         if (!(await asking).Is(out var height, out var refusal))
             return Failed($"its blockchain nodes tell no height ({refusal.Detail})", mend);
 
-        var stood = _heights.Observe(chain.Id, height);
+        if (!_heads.TryGetValue(chain.Id, out var head) || head.Height != height)
+            _heads[chain.Id] = head = (height, time.GetTimestamp());
+        var stood = time.GetElapsedTime(head.Since);
         return stood > chain.LongestBlockTime && !chain.MakesBlocksOnDemand
-            ? Failed(
-                $"no block after {height} for {stood.InWords()}",
-                $"{mend}; if the chain makes no empty blocks, set its BlocksOnDemand"
-            )
+            ? Failed($"no block after {height} for {stood.InWords()}", Halted)
             : Findings.OfChain(CheckLevel.Ok, first, $"at block {height}");
 
         CheckFinding Failed(string cause, string wayOut) => Findings.OfChain(CheckLevel.Failed, first, cause, wayOut);

@@ -23,8 +23,8 @@ public interface IWebhookStore
     /// <summary>Counts the deliveries that wait for a try, and those that were given up.</summary>
     Task<(long Pending, long Failed)> CountAsync(Webhook webhook, CancellationToken cancellationToken);
 
-    /// <summary>The webhooks for which events wait, each with a text that stays the same while its oldest event does.</summary>
-    Task<IReadOnlyList<(string Name, string Oldest)>> ListBacklogsAsync(CancellationToken cancellationToken);
+    /// <summary>The webhooks for which events wait, each with the time of its oldest.</summary>
+    Task<IReadOnlyList<(string Name, DateTimeOffset Oldest)>> ListBacklogsAsync(CancellationToken cancellationToken);
 
     /// <summary>Tries below a position, newest first, each with its position.</summary>
     Task<IReadOnlyList<(long Position, WebhookTryReport Try)>> ListTriesAsync(

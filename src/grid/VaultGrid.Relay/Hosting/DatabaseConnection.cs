@@ -37,10 +37,11 @@ public static class DatabaseConnection
     }
 
     // Npgsql tries the hosts in order. With its own times, a first host that has gone silent would stall calls for 15 of every 25 seconds.
+    // Without any timeout, the next host would never be tried.
     private static void ChooseAmongHosts(NpgsqlConnectionStringBuilder settings, string wantedHost)
     {
         settings.TargetSessionAttributes ??= wantedHost;
-        if (!settings.ShouldSerialize("Timeout"))
+        if (!settings.ShouldSerialize("Timeout") || settings.Timeout == 0)
             settings.Timeout = 5;
         if (!settings.ShouldSerialize("Host Recheck Seconds"))
             settings.HostRecheckSeconds = 60;

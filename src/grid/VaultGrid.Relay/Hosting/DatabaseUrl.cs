@@ -49,6 +49,9 @@ internal static partial class DatabaseUrl
         foreach (var (name, value) in parts.Groups["name"].Captures.Zip(parts.Groups["value"].Captures))
             Set(settings, name.Value, value.Value);
 
+        // Npgsql would take the port for a part of a socket's directory.
+        if (settings.Host?.Split(':') is [['/', ..] directory, var port] && !settings.Host.Contains(',', StringComparison.Ordinal))
+            (settings.Host, settings["Port"]) = (directory, port);
         VerifyAsLibpqDoes(settings);
         return settings.Host is null ? throw new FormatException("The URL is malformed, or names no host.") : settings;
     }

@@ -27,6 +27,7 @@ public static class DatabasePreflight
         CancellationToken cancellationToken
     )
     {
+        var hosts = await DatabaseHosts.FaultsAsync(settings, cancellationToken);
         try
         {
             await using var source = NpgsqlDataSource.Create(settings);
@@ -35,15 +36,18 @@ public static class DatabasePreflight
             var facts = await ReadAsync(connection, relayRole, cancellationToken) with { WriteFault = probe.Fault };
             if (probe.IsBehindPooler)
                 facts = facts.BehindPooler(connection.Host!, settings.SslMode);
-            return [facts.Server(), rights(facts), facts.Pool(settings.MaxPoolSize), facts.Clock()];
+            var lost = hosts
+                .Where(host => !host.IsUp)
+                .Select(host => PreflightCheck.Warning("database", $"{host.Fault}; mend or remove that host"));
+            return [facts.Server(), .. lost, rights(facts), facts.Pool(settings.MaxPoolSize), facts.Clock()];
         }
-        catch (Exception failure) when (failure is NpgsqlException or IOException or UnauthorizedAccessException or ArgumentException)
+        catch (Exception failure) when (failure.IsConnectionFault())
         {
-            return [PreflightCheck.Failed("database", $"PostgreSQL at {settings.Host} can't be used: {failure.Message}")];
-        }
-        catch (System.Net.Sockets.SocketException failure)
-        {
-            return [PreflightCheck.Failed("database", $"PostgreSQL at {settings.Host} can't be found: {failure.Message}")];
+            var verb = failure is System.Net.Sockets.SocketException ? "found" : "used";
+            var why = hosts is []
+                ? $"PostgreSQL at {settings.Host} can't be {verb}: {failure.Message}"
+                : string.Join("; ", hosts.Select(host => host.Fault));
+            return [PreflightCheck.Failed("database", why)];
         }
     }
 

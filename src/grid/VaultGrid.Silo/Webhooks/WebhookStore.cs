@@ -75,28 +75,39 @@ internal sealed class WebhookStore(ISqlTables tables, IGrainStorageSerializer se
                 RecordOf<Webhook>(row),
                 row.GetString(1),
                 IsDue: !row.IsDBNull(2) && row.GetInt64(2) <= now.UtcTicks,
-                HasNews: HasNews(row)
+                HasNews: row.IsDBNull(3) || row.GetInt64(3) != FeedCursor.From(row.GetString(1)).Value.Position
             ),
             cancellationToken
         );
 
-    public async Task<IReadOnlyList<(string Name, string Oldest)>> ListBacklogsAsync(CancellationToken cancellationToken)
+    // Adding zero keeps the planner from walking a webhook's ended deliveries in order of position.
+    public async Task<IReadOnlyList<(string Name, DateTimeOffset Oldest)>> ListBacklogsAsync(CancellationToken cancellationToken)
     {
         var query = new SqlStatement(
-            $"""
+            """
             SELECT name, reached, (SELECT min(position + 0) FROM webhook_delivery WHERE webhook = endpoint.id AND state = @pending),
-                {FeedHead.SettledEnd(tables)}
+                (SELECT max(position) FROM event_feed)
             FROM webhook endpoint
             """,
             ("@pending", (int)DeliveryState.Pending)
         );
-        var all = await tables.ListAsync(query, row => (Name: row.GetString(0), Oldest: OldestOf(row)), cancellationToken);
-        return all.FindAll(webhook => webhook.Oldest.Length > 0);
+        var backlogs = new List<(string, DateTimeOffset)>();
+        foreach (var (name, next, newest) in await tables.ListAsync(query, PlaceOf, cancellationToken))
+        {
+            if (next > newest)
+                continue;
+            var first = new SqlStatement(
+                "SELECT occurred FROM event_feed WHERE position >= @next ORDER BY position LIMIT 1",
+                ("@next", next)
+            );
+            var times = await tables.ListAsync(first, row => new DateTimeOffset(row.GetInt64(0), TimeSpan.Zero), cancellationToken);
+            backlogs.AddRange(times.Select(oldest => (name, oldest)));
+        }
 
-        static string OldestOf(DbDataReader row) =>
-            !row.IsDBNull(2) ? $"delivery {row.GetInt64(2)}"
-            : HasNews(row) ? $"after {row.GetString(1)}"
-            : "";
+        return backlogs;
+
+        static (string Name, long Next, long Newest) PlaceOf(DbDataReader row) =>
+            (row.GetString(0), row.IsDBNull(2) ? FeedCursor.From(row.GetString(1)).Value.Position + 1 : row.GetInt64(2), row.GetInt64(3));
     }
 
     public async Task<(long Pending, long Failed)> CountAsync(Webhook webhook, CancellationToken cancellationToken)
@@ -148,9 +159,6 @@ internal sealed class WebhookStore(ISqlTables tables, IGrainStorageSerializer se
             [],
             CancellationToken.None
         );
-
-    // The row has the webhook's cursor in column 1, and the feed's settled end in column 3.
-    private static bool HasNews(DbDataReader row) => row.IsDBNull(3) || row.GetInt64(3) != FeedCursor.From(row.GetString(1)).Value.Position;
 
     private T RecordOf<T>(DbDataReader row) =>
         serializer.Deserialize<T>(new BinaryData(row.GetBlob(0))) ?? throw new InvalidOperationException("A row of the webhooks is empty.");

@@ -94,7 +94,11 @@ internal static class AuditFile
         if (earlier.Log.Cluster != cluster)
             throw CommandEndedException.Usage($"{path} is an export of cluster {earlier.Log.Cluster}, not of {cluster}");
         if ((await earlier.VerifyAsync(trusted)).Refusal is { } refusal)
-            throw CommandEndedException.Refused(refusal with { Detail = $"{path} doesn't verify: {refusal.Detail}" });
+        {
+            const string Hint = "keep that file, and name an earlier export by --after, or none";
+            throw new CommandEndedException(ExitCode.Refused, refusal.Code.Name(), $"{path} doesn't verify: {refusal.Detail}", Hint);
+        }
+
         return await Read(path).FindEndAsync().OrEnd();
     }
 
@@ -122,6 +126,8 @@ internal static class AuditFile
         foreach (var line in File.ReadLines(path))
         {
             number++;
+            if (line.Length == 0)
+                continue;
             if (line.Length > LineLimit)
                 throw Damaged(path, $"line {number} is too long");
             if (line.Contains("\\u", StringComparison.Ordinal) && JsonFault.Of(System.Text.Encoding.UTF8.GetBytes(line)) is not null)

@@ -67,10 +67,11 @@ internal sealed class AuditVerifyCommand()
         if (JsonNode.DeepEquals(AuditStartJson.Write(start), AuditStartJson.Write(source.Start)))
             return;
         var why =
-            earlier is null ? $"{export} lacks the log's first {source.Start.Size} entries: name the export before it by --after"
+            earlier is null ? $"{export} lacks the log's first {source.Start.Size} entries"
             : start.Size == source.Start.Size ? $"{export} doesn't continue {earlier}: it starts from other entries"
             : $"{export} doesn't continue {earlier}, which ends at position {start.Size}: it starts at {source.Start.Size}";
-        throw CommandEndedException.Refused(new Refusal(RefusalCode.AuditTruncated, why));
+        const string Hint = "give --export the newer file, and --after the export just before it";
+        throw new CommandEndedException(ExitCode.Refused, RefusalCode.AuditTruncated.Name(), why, Hint);
     }
 
     // A replaced node's chain stays unconfirmed for good, under the number that its successor has now.
