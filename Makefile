@@ -73,8 +73,8 @@ test-slow: precompiled ## run the slow tests: chaos, keys' lives, released grids
 test-all: precompiled ## run all three tiers; ANALYZE=1 runs the analyzers too, SOAK=1 makes the long tests long
 	@eng/test quick grids slow
 
-docs: setup ## write docs/reference/commands.md, docs/reference/codes.md and the tables of methods from the code
-	@VAULTGRID_RECORD=docs eng/only VaultGrid.Cli.Tests -class '*.ReferenceTests'
+docs: setup ## write docs/reference/commands.md, docs/reference/codes.md, the tables of methods and the pages' types from the code
+	@VAULTGRID_RECORD=docs eng/only VaultGrid.Cli.Tests -class '*.ReferenceTests' -class '*.AnswerTypeTests'
 	@VAULTGRID_RECORD=docs eng/only VaultGrid.Chain.Tests -class '*.NeedListTests'
 
 footprint: setup ## write the enclave's footprint.txt from its call graph

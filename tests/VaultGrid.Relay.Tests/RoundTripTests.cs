@@ -114,6 +114,7 @@ public sealed class RoundTripTests(RelayFixture fixture) : IClassFixture<RelayFi
             return (await grid.ListKeyLimitsAsync(query, default).Value(), [query]);
         },
         [nameof(IVaultGrid.ListExpiriesAsync)] = async grid => (await grid.ListExpiriesAsync(Page, default).Value(), [Page]),
+        [nameof(IVaultGrid.ListRevokedAdminsAsync)] = async grid => (await grid.ListRevokedAdminsAsync(default).Value(), []),
         [nameof(IVaultGrid.ReportCertificatesAsync)] = async grid =>
             (await grid.ReportCertificatesAsync(Filled.Of<CertificateReport>(), default).Value(), [Filled.Of<CertificateReport>()]),
         [nameof(IVaultGrid.GetCertificateAsync)] = async grid =>

@@ -9,5 +9,6 @@ import './console/looking.mjs';
 import './console/reading.mjs';
 import './console/phone.mjs';
 import './console/deciding.mjs';
+import './console/week.mjs';
 import './console/enrolling.mjs';
 import './console/limits.mjs';

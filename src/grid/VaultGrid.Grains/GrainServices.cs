@@ -107,6 +107,7 @@ public static class GrainServices
         services.AddSingleton<ChangeSpread>();
         services.AddSingleton<RequestDesk>();
         services.AddSingleton<OwnCallAnswers>();
+        services.AddSingleton<ChangeQueue>();
         services.AddSingleton<Inbox>();
     }
 

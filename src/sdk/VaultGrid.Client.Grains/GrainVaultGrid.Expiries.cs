@@ -18,6 +18,13 @@ public sealed partial class GrainVaultGrid
     public Task<Outcome<NewestCertificate>> GetCertificateAsync(Hash256 key, CancellationToken cancellationToken) =>
         GetCertificateAsync(key, owner: null, cancellationToken);
 
+    /// <inheritdoc/>
+    public Task<Outcome<Page<RevokedAdmin>>> ListRevokedAdminsAsync(CancellationToken cancellationToken) =>
+        GrainDoor.AskAsync<RevokedKeys, Page<RevokedAdmin>>(
+            () => Grid.ListRevokedAdminsAsync(cancellationToken),
+            all => new Page<RevokedAdmin>([.. all.Items.Select(revoked => new RevokedAdmin(revoked.Identity, revoked.Key))], null)
+        );
+
     internal Task<Outcome<Page<ExpiryStatus>>> ListExpiriesAsync(
         PageQuery page,
         Predicate<string> seesOwner,

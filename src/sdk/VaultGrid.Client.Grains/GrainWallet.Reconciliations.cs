@@ -12,4 +12,33 @@ internal sealed partial class GrainWallet
         PageQuery page,
         CancellationToken cancellationToken
     ) => PageAsync(page, () => Reconciliations.ListAsync(account, page.After, page.Limit, cancellationToken), Mapping.ToStatus);
+
+    public Task<Outcome<Page<PaymentStatus>>> ListAddressPaymentsAsync(
+        string account,
+        PageQuery page,
+        CancellationToken cancellationToken
+    ) =>
+        PageAsync(
+            page,
+            () => Reconciliations.ListAddressPaymentsAsync(account, page.After, page.Limit, cancellationToken),
+            Mapping.ToStatus
+        );
+
+    public Task<Outcome<Page<DepositStatus>>> ListInternalTransfersAsync(
+        string account,
+        PageQuery page,
+        CancellationToken cancellationToken
+    ) =>
+        PageAsync(
+            page,
+            () => Reconciliations.ListInternalAsync(account, page.After, page.Limit, cancellationToken),
+            DepositMapping.ToStatus
+        );
+
+    public Task<Outcome<Page<PricePeriod>>> ListPricesAsync(string account, PageQuery page, CancellationToken cancellationToken) =>
+        PageAsync(
+            page,
+            () => Reconciliations.ListPricesAsync(account, page.After, page.Limit, cancellationToken),
+            period => new PricePeriod(period.Prices, period.Until)
+        );
 }

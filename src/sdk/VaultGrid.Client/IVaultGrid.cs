@@ -244,6 +244,12 @@ public interface IVaultGrid
             new Refusal(RefusalCode.InputUnsupported, "this implementation of IVaultGrid knows no expiries")
         );
 
+    /// <summary>The administrators' keys that the grid knows to have no certificate left. It is one page.</summary>
+    Task<Outcome<Page<RevokedAdmin>>> ListRevokedAdminsAsync(CancellationToken cancellationToken) =>
+        Task.FromResult<Outcome<Page<RevokedAdmin>>>(
+            new Refusal(RefusalCode.InputUnsupported, "this implementation of IVaultGrid knows no revoked administrators")
+        );
+
     /// <summary>Tells the grid of certificates that its CAs have issued. Safe to repeat.</summary>
     Task<Outcome<CertificatesTaken>> ReportCertificatesAsync(CertificateReport report, CancellationToken cancellationToken) =>
         Task.FromResult<Outcome<CertificatesTaken>>(

@@ -62,7 +62,7 @@ public sealed class PhoneGateTests
         _ = await _gate.AdmitAsync(call);
 
         var asked = Assert.Throws<ApproverAnswerException>(() => PhoneGate.Sign(call, statement));
-        var touch = _phone.Touch(Hex.Decode((string)asked.Answer["challenge"]!));
+        var touch = _phone.Touch(Hex.Decode(asked.Answer.Challenge!));
         call.Request.Headers[PhoneGate.AssertionHeader] = Hex.Encode(touch);
 
         Assert.Equal(touch, PhoneGate.Sign(call, statement));

@@ -40,7 +40,7 @@ public sealed class SiloOptionsTests
     [Theory]
     [InlineData(
         "VaultGrid:Storage:KeepRequest",
-        "VaultGrid:Storage:KeepRequest is no setting of a silo and is ignored; VaultGrid:Storage has Kind, Directory, Connection, RelayRole, KeepRequests"
+        "VaultGrid:Storage:KeepRequest is no setting of a silo and is ignored; VaultGrid:Storage has Kind, Directory, Connection, RelayRole, DatabaseGiB, KeepRequests"
     )]
     [InlineData("VaultGrid:Enclaves:0:Sockets", "VaultGrid:Enclaves:0:Sockets is no setting")]
     [InlineData("VaultGrid:Health:Ports", "VaultGrid:Health:Ports is no setting")]

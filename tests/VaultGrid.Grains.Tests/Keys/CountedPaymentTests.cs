@@ -59,7 +59,7 @@ public sealed class CountedPaymentTests
             await site.ExecuteAsAsync("client/blind", tooMuch)
         );
         Assert.Contains("waiting doesn't help", told.Refusal?.Detail, StringComparison.Ordinal);
-        Assert.EndsWith("do not permit this now", untold.Refusal?.Detail, StringComparison.Ordinal);
+        Assert.EndsWith("do not permit this", untold.Refusal?.Detail, StringComparison.Ordinal);
         var stored = (await site.As("client/blind").GetRequestAsync(tooMuch.Id, VaultSite.Cancellation)).Value;
         Assert.Null(ErrorMessageParser.ParseExceededLimit(stored.Refusal?.Detail));
         Assert.Empty((await site.As("client/blind").ListKeyLimitsAsync(new() { Key = key }, VaultSite.Cancellation)).Value.Items);

@@ -61,6 +61,7 @@ internal sealed class CallOrder : IOutgoingGrainCallFilter, IIncomingGrainCallFi
     [
         nameof(ISharedKeyGrain.TendAsync),
         nameof(IApprovalRequestGrain.SettleAsync),
+        nameof(IKeyChangesGrain.NoticeEndAsync),
         nameof(IWalletBridgeGrain.NoticeApprovalAsync),
     ];
 

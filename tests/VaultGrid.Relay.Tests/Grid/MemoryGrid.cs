@@ -238,6 +238,9 @@ internal sealed class MemoryGrid(string authorities) : IVaultGridProvider
         public Task<Outcome<Page<ExpiryStatus>>> ListExpiriesAsync(PageQuery page, CancellationToken cancellationToken) =>
             grid.ReplyAsync<Page<ExpiryStatus>>(caller, [page], cancellationToken);
 
+        public Task<Outcome<Page<RevokedAdmin>>> ListRevokedAdminsAsync(CancellationToken cancellationToken) =>
+            grid.ReplyAsync<Page<RevokedAdmin>>(caller, [], cancellationToken);
+
         // What relays report by themselves is no test's call.
         public Task<Outcome<CertificatesTaken>> ReportCertificatesAsync(CertificateReport report, CancellationToken cancellationToken) =>
             caller.Identity.Role == CertificateRole.Relay
@@ -350,6 +353,21 @@ internal sealed class MemoryGrid(string authorities) : IVaultGridProvider
             PageQuery page,
             CancellationToken cancellationToken
         ) => grid.ReplyAsync<Page<ReconciliationStatus>>(caller, [account, page], cancellationToken);
+
+        public Task<Outcome<Page<PaymentStatus>>> ListAddressPaymentsAsync(
+            string account,
+            PageQuery page,
+            CancellationToken cancellationToken
+        ) => grid.ReplyAsync<Page<PaymentStatus>>(caller, [account, page], cancellationToken);
+
+        public Task<Outcome<Page<DepositStatus>>> ListInternalTransfersAsync(
+            string account,
+            PageQuery page,
+            CancellationToken cancellationToken
+        ) => grid.ReplyAsync<Page<DepositStatus>>(caller, [account, page], cancellationToken);
+
+        public Task<Outcome<Page<PricePeriod>>> ListPricesAsync(string account, PageQuery page, CancellationToken cancellationToken) =>
+            grid.ReplyAsync<Page<PricePeriod>>(caller, [account, page], cancellationToken);
 
         public Task<Outcome<WatchStatus>> GetWatchAsync(string account, CancellationToken cancellationToken) =>
             grid.ReplyAsync<WatchStatus>(caller, [account], cancellationToken);

@@ -76,6 +76,9 @@ internal enum Promise
     /// <summary>Every node is a member, every holder has its share, and no lost share counts.</summary>
     GridIsMended,
     KeySigns,
+
+    /// <summary>Every change that was filed is in force, or has ended and says why.</summary>
+    ChangesEnd,
     RefreshEnds,
 
     /// <summary>Every share that is left is of the newest version, under the policy that the quorum enacted last.</summary>
@@ -93,6 +96,11 @@ internal enum Promise
 
     /// <summary>Accounts, ledgers and watchers report nothing that <c>doctor</c> would complain of.</summary>
     WalletIsHealthy,
+
+    /// <summary>
+    /// A statement's lines lead from its opening to the chain's balance, and need no unexplained line that the books lack.
+    /// </summary>
+    StatementAddsUp,
     CallsEnd,
 
     /// <summary>While one node of three is lost, the wallet pays without anybody accepting lacks.</summary>

@@ -20,6 +20,8 @@ internal abstract class KeptKey(Estate estate, KeyPolicy first)
     /// <summary>The last change of the policy that was approved and then rejected.</summary>
     protected PerformCall? Rejected { get; private set; }
 
+    public QueuedChanges Queue => field ??= new(this, estate);
+
     public abstract Task CreateAsync();
 
     public abstract Task BackUpAsync();

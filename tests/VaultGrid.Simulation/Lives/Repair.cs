@@ -44,6 +44,7 @@ internal sealed class Repair(Scene scene, Task work)
                 await UntilAsync(Promise.GridIsMended, shared.TakeSitesBackAsync);
         }
 
+        await UntilAsync(Promise.ChangesEnd, scene.Key.Queue.DemandEndedAsync);
         await UntilAsync(Promise.KeySigns, scene.Freezing.LiftAsync);
         if (scene.Business is { } business)
             await DemandOfAsync(business);
@@ -76,6 +77,7 @@ internal sealed class Repair(Scene scene, Task work)
         await UntilAsync(Promise.BalanceIsTrue, () => CoinJudge.DemandBalancesAsync(business.Desk));
         await UntilAsync(Promise.DatabaseAlarmIsTrue, business.DatabaseAlarms.DemandAsync);
         await UntilAsync(Promise.WalletIsHealthy, business.Operator.DemandHealthyAsync);
+        await UntilAsync(Promise.StatementAddsUp, () => StatementJudge.DemandAsync(business.Desk));
         business.Check();
     }
 

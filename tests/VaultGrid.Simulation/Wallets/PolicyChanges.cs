@@ -12,13 +12,13 @@ internal static class PolicyChanges
     public static async Task ChangePriceAsync(Scene scene, Site site, int times = 1)
     {
         for (var done = 0; done < times; done++)
-            await scene.Key.ChangeRoutinelyAsync(site, Next);
-
-        Outcome<KeyPolicy> Next(KeyPolicy policy) =>
-            scene.Business?.Desk.Chains[0].Coin.Symbol is { } coin
-                ? RoutineChanges.SetPrices(policy, [PolicyPrice.Understand($"{coin} {3000 + policy.Number} USD 2027-01-01").Value])
-                : policy.Following(policy, keepsRequests: true);
+            await scene.Key.ChangeRoutinelyAsync(site, policy => NextPrice(scene, policy));
     }
+
+    public static Outcome<KeyPolicy> NextPrice(Scene scene, KeyPolicy policy, uint markup = 0) =>
+        scene.Business?.Desk.Chains[0].Coin.Symbol is { } coin
+            ? RoutineChanges.SetPrices(policy, [PolicyPrice.Understand($"{coin} {3000 + policy.Number + markup} USD 2027-01-01").Value])
+            : policy.Following(policy, keepsRequests: true);
 
     /// <summary>Two people execute their changes of the same policy at the same moment.</summary>
     public static Task RaceAsync(Scene scene, Site site) => Task.WhenAll(ChangePriceAsync(scene, site), scene.Key.ChangePolicyAsync(site));

@@ -81,7 +81,9 @@ step('a phone is enrolled by one link and one approved request', async () => {
   await click('Enrol a phone');
   await dialog.getByLabel('Address of the host').fill(host.address.href);
   await click('Make a link');
-  const link = await dialog.getByLabel('Your link').inputValue();
+  const link = await dialog.getByRole('textbox', { name: 'Your link' }).inputValue();
+  await dialog.getByRole('img', { name: 'QR code' }).screenshot({ path: 'link.png' });
+  assert.equal(shell('zbarimg --quiet --raw link.png').trim(), link);
   await inspectLayout('phones-link');
   const request = await enrol(ada, link);
 
@@ -129,7 +131,7 @@ step('two phones release a deposit, add a payee, and pay what has waited since b
   await openKey();
   await sees('landlord');
   await release();
-  await until(`${ACCOUNT}/deposits`, ({ items }) => items.every(deposit => deposit.state === 'final'));
+  await until(`${ACCOUNT}/deposits`, ({ items }) => items[0].state === 'final');
 
   await open(`request/${waiting}`);
   await approve();

@@ -78,12 +78,13 @@ step('of several payees only the history is the grid’s word, and a signed text
   await sees('Technical details');
 });
 
-step('an account’s name stands before its signed path, also once the request has ended', async () => {
+step('an account’s name stands before its signed key, and the path is a detail, also once the request has ended', async () => {
   const { path } = await rest(ACCOUNT);
   async function assertNamed() {
     const [name, signed, ...others] = await fact('From').locator('p').all();
     assert.match((await name?.textContent()) ?? '', /^The grid’s word: treasury/);
-    assert.equal(await signed.textContent(), `${path} of the key treasury in cluster 1`);
+    assert.equal(await signed.textContent(), 'the key treasury');
+    assert.ok((await main.locator('details.card').textContent()).includes(`${path} of the key treasury in cluster 1`));
     assert.equal(await signed.locator('.hearsay').count(), 0);
     assert.deepEqual(others, []);
   }

@@ -87,6 +87,13 @@ public sealed record ApprovalProgress(IReadOnlyList<NamedAdmin> Approved, IReadO
             ).Missing == 0;
     }
 
+    /// <summary>The permits by which approvals can have a request signed; none where rules don't decide.</summary>
+    public static IEnumerable<PolicyRule> PermitsOf(Request request, ReadOnlySpan<byte> document, KeyPolicy policy, DateTimeOffset now)
+    {
+        ArgumentNullException.ThrowIfNull(policy);
+        return Permits(request, document, policy, now).SelectMany(permits => permits).Distinct();
+    }
+
     private string Needed(int count) => $"{count} more needed, from {string.Join(", ", Waiting)}";
 
     private static ApprovalProgress TallyWithPasskeys(List<PolicyRule[]> permits, KeyPolicy policy, ImmutableArray<PolicyAdmin> given)

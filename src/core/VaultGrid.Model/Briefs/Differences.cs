@@ -145,6 +145,9 @@ public static class Differences
         return warnings;
     }
 
+    internal static bool IsRoutine(string label) =>
+        label == Labels["addresses"] || label == Labels["prices"] || label == Labels[OwnPasskeyList.Member];
+
     private static ImmutableArray<Difference> Between(Dictionary<string, CanonicalValue> before, Dictionary<string, CanonicalValue> after)
     {
         var differences = ImmutableArray.CreateBuilder<Difference>();

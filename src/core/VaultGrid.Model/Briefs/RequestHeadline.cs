@@ -49,8 +49,12 @@ public static class RequestHeadline
             DealKeyRequest deal => $"Create the key {deal.KeyId}, dealt to {clusters}",
             GenerateKeyRequest generate => $"Create the shared key {generate.KeyId}",
             ImportKeyRequest import => $"Hand a private key over to the new shared key {import.KeyId}",
-            ChangePolicyRequest change when OnlyLifts(change, document, policy) => $"Lift a freeze of {key} in {clusters}",
-            ChangePolicyRequest => $"Change the policy of {key} in {clusters}",
+            ChangePolicyRequest change => EditOf(change, document, policy) switch
+            {
+                { Title: { } title, Lifted: [] } => $"{title}, for {key}",
+                { Title: { } title } => $"{title} of {key} in {clusters}",
+                _ => $"Change the policy of {key} in {clusters}",
+            },
             ChangeAdminsRequest => $"Change the administrators of cluster {cluster}",
             ChangeMembershipRequest => $"Set the members of cluster {cluster}",
             ChangeRightsRequest => "Change the grid's rights",
@@ -78,14 +82,13 @@ public static class RequestHeadline
         return (request as DeleteKeyRequest)?.Replaces ?? (request as BackupKeyRequest)?.Replaces ?? request.Policy;
     }
 
-    // No other change may hide behind this headline.
-    private static bool OnlyLifts(ChangePolicyRequest change, ReadOnlySpan<byte> document, KeyPolicy? before) =>
+    private static PolicyEdit? EditOf(ChangePolicyRequest change, ReadOnlySpan<byte> document, KeyPolicy? before) =>
         before is not null
         && before.Hash() == change.Replaces
         && KeyPolicy.Parse(document).Is(out var after, out _)
         && after.Hash() == change.NextPolicy
-        && after.Lifts.Since(before.Lifts).Count() == 1
-        && Differences.Between(before, after).IsEmpty;
+            ? PolicyEdit.Between(before, after)
+            : null;
 
     private static string Signing(SignRequest request, ImmutableArray<SigningReading> readings, KeyPolicy? policy, string key)
     {

@@ -103,7 +103,7 @@ internal sealed class RuleGate(LimitKeeper limits, KeySigner signer, NonceKeeper
         };
     }
 
-    private static Refusal Refused(IRuledKey key) => new(RefusalCode.PolicyRules, $"the rules of '{key.Name}' do not permit this now");
+    private static Refusal Refused(IRuledKey key) => new(RefusalCode.PolicyRules, $"the rules of '{key.Name}' do not permit this");
 
     // Left open, it would be signed unasked once a price or rule changes back. Without an approval, anybody could find limits by this.
     private static Refusal Unpermitted(IRuledKey key, RuleAsker asker) =>

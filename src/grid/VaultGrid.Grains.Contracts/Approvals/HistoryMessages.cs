@@ -27,6 +27,10 @@ public sealed record HistoryQuery(
     [Id(7)]
     public string? Awaits { get; init; }
 
+    /// <summary>A key's hash: only the latest changes of its policy.</summary>
+    [Id(8)]
+    public Hash256? Changes { get; init; }
+
     /// <summary>The value of <see cref="Awaits"/> that stands for all administrators.</summary>
     public const string Anybody = "anybody";
 }

@@ -73,4 +73,8 @@ public interface IGridBridgeGrain : IGrainWithStringKey
     /// <inheritdoc cref="IExpiryGrain.FetchAsync"/>
     [Alias("fetch-certificate")]
     Task<Answer<FetchedCertificate>> FetchCertificateAsync(Hash256 key, string? owner, CancellationToken cancellationToken);
+
+    /// <inheritdoc cref="IExpiryGrain.ListRevokedAdminsAsync"/>
+    [Alias("revoked-admins")]
+    Task<Answer<RevokedKeys>> ListRevokedAdminsAsync(CancellationToken cancellationToken);
 }

@@ -18,4 +18,18 @@ public interface IExpiryGrain : IGrainWithStringKey
     /// <param name="cancellationToken">Gives up waiting.</param>
     [Alias("fetch")]
     Task<Answer<FetchedCertificate>> FetchAsync(Hash256 key, string? owner, CancellationToken cancellationToken);
+
+    /// <summary>The administrators' keys of which the grid has seen a revoked certificate, and knows no other.</summary>
+    [Alias("revoked-admins")]
+    Task<Answer<RevokedKeys>> ListRevokedAdminsAsync(CancellationToken cancellationToken);
 }
+
+/// <summary>An administrator's key that has no certificate left.</summary>
+/// <param name="Identity">Whose it is.</param>
+/// <param name="Key">The hash of the public key.</param>
+[GenerateSerializer, Immutable, Alias("vg.expiry.revoked-key.v1")]
+public sealed record RevokedKey([property: Id(0)] string Identity, [property: Id(1)] Hash256 Key);
+
+/// <summary>Such keys, in the order in which the grid learned of them.</summary>
+[GenerateSerializer, Immutable, Alias("vg.expiry.revoked-keys.v1")]
+public sealed record RevokedKeys([property: Id(0)] ImmutableArray<RevokedKey> Items);

@@ -291,6 +291,10 @@ public sealed record PaymentVersion
     /// <summary>The id under which the own call that signed it is filed, if that call covers replacements.</summary>
     [Id(12), Droppable]
     public RequestId? CoveringCall { get; init; }
+
+    /// <summary>The identities of the administrators whose approvals had it signed.</summary>
+    [Id(13), Droppable]
+    public ImmutableArray<string>? Approvers { get; init; }
 }
 
 /// <summary>An amount that left the account or came to it.</summary>

@@ -24,7 +24,9 @@ internal sealed partial class ApprovalRequestGrain : IRemindable
     public async Task ReceiveReminder(string reminderName, TickStatus status)
     {
         var stored = await reader.OpenAsync(Id, CancellationToken.None);
-        if (stored.Get().Value is { State: RequestState.Open, ExecutesWhenApproved: true })
+        if (stored.Report is { State: RequestState.Open, ExecutesWhenApproved: true, Action: "change-policy" })
+            await SettleAsync(CancellationToken.None);
+        else if (stored.Get().Value is { State: RequestState.Open, ExecutesWhenApproved: true })
             ExecuteSoon(stored);
         else if (await this.GetReminder(Executing) is { } reminder)
             await this.UnregisterReminder(reminder);

@@ -16,6 +16,7 @@ internal sealed partial class ApprovalRequestGrain(
     RequestHandling handling,
     RequestRejection rejection,
     RequestComparisons comparisons,
+    ChangeQueue changes,
     IRequestPayments payments,
     IExecutionRights rights,
     IOptions<GridGrainOptions> options,
@@ -41,7 +42,7 @@ internal sealed partial class ApprovalRequestGrain(
     public async Task<Answer<RequestReport>> ApproveAsync(GivenApproval approval, CancellationToken cancellationToken)
     {
         var answer = await HandleAsync(stored => handling.ApproveAsync(stored, approval, cancellationToken), cancellationToken);
-        if (answer.Value is { State: RequestState.Open, Key: not null })
+        if (answer.Value is { State: RequestState.Open, Action: "sign" })
             await payments.WakeAsync(Id, CancellationToken.None);
         return answer;
     }
@@ -49,7 +50,7 @@ internal sealed partial class ApprovalRequestGrain(
     public async Task<Answer<RequestReport>> RejectAsync(RejectRequest command, CancellationToken cancellationToken)
     {
         var answer = await HandleAsync(stored => rejection.RejectAsync(stored, command, cancellationToken), cancellationToken);
-        if (answer.Value is { Key: not null })
+        if (answer.Value is { Action: "sign" })
             await payments.WakeAsync(Id, CancellationToken.None);
         return answer;
     }
@@ -67,7 +68,7 @@ internal sealed partial class ApprovalRequestGrain(
         HandleAsync(stored => comparisons.AddAsync(stored, command, cancellationToken), cancellationToken);
 
     public Task SettleAsync(CancellationToken cancellationToken) =>
-        HandleAsync(async stored => await stored.SettleAsync(), cancellationToken);
+        HandleAsync(stored => handling.SettleAsync(stored, cancellationToken), cancellationToken);
 
     public async Task ForgetAsync(DateTimeOffset before, CancellationToken cancellationToken)
     {
@@ -96,7 +97,11 @@ internal sealed partial class ApprovalRequestGrain(
             {
                 var answer = await command(stored);
                 if (before == RequestState.Open && stored.Report is { State: not RequestState.Open })
+                {
+                    await changes.NoticeEndAsync(stored.Request);
                     DeactivateOnIdle();
+                }
+
                 return answer;
             }
             catch (InconsistentStateException) when (tried < MaxTries)

@@ -7,6 +7,7 @@ internal sealed class Inbox(
     RequestReader reader,
     PolicyView policies,
     ApprovalScreen screen,
+    ChangeQueue changes,
     TimeProvider time
 )
 {
@@ -42,7 +43,7 @@ internal sealed class Inbox(
     {
         if (record.Report is not { } report || !RequestDocument.Parse(report.Request.Span).Is(out var document, out _))
             return false;
-        if (await IsOvertakenAsync(document.Request, cancellationToken))
+        if (await IsOvertakenAsync(document.Request, report, cancellationToken))
             return false;
         if (admin == HistoryQuery.Anybody)
             return true;
@@ -53,10 +54,10 @@ internal sealed class Inbox(
     }
 
     // A later policy has ended it. It stays open until somebody tries it, but no approval revives it.
-    private async Task<bool> IsOvertakenAsync(Request request, CancellationToken cancellationToken)
+    private async Task<bool> IsOvertakenAsync(Request request, RequestReport report, CancellationToken cancellationToken)
     {
-        if (request is not (SignRequest or ChangePolicyRequest) || request.ExistingKey() is not { } key)
-            return false;
+        if (request is not SignRequest { Key: var key })
+            return await changes.ObstacleAsync(request, report, cancellationToken) is { Code: RefusalCode.PolicySuperseded };
 
         // Looking for its policy first brings one that another site has put in force.
         _ = await policies.FindAsync(grains, request, cancellationToken);

@@ -8,6 +8,7 @@ internal sealed class RequestHandling(
     RequestFiling filing,
     ApprovalGathering gathering,
     RequestExecution execution,
+    ChangeQueue changes,
     SessionJournals journals,
     TimeProvider time
 )
@@ -35,6 +36,10 @@ internal sealed class RequestHandling(
                 return refusal;
             if (await filing.ClosedAsync(stored, report, cancellationToken) is { } closed)
                 return closed;
+
+            // Enclaves would end a change that comes before its turn.
+            if (await changes.ObstacleAsync(stored.Request, report, cancellationToken) is { Code: RefusalCode.PolicyWaiting } waiting)
+                return waiting;
             return await execution.ExecuteAsync(stored, report, tried: null, cancellationToken);
         });
 
@@ -60,6 +65,13 @@ internal sealed class RequestHandling(
             return await execution.ExecuteAsync(stored, report, areSame ? tried : null, cancellationToken);
         });
 
+    /// <summary>Stores what time and other changes have made of the request.</summary>
+    public async Task<Answer<RequestReport>> SettleAsync(StoredRequest stored, CancellationToken cancellationToken)
+    {
+        _ = await changes.SettleAsync(stored, cancellationToken);
+        return await stored.SettleAsync();
+    }
+
     /// <summary>Stores the wish with an open request. Of several callers, the last one's right counts.</summary>
     public static async Task<Answer<RequestReport>> KeepWishAsync(StoredRequest stored, ExecutionWish wish)
     {
@@ -77,6 +89,8 @@ internal sealed class RequestHandling(
         CancellationToken cancellationToken
     )
     {
+        if (await changes.SettleAsync(stored, cancellationToken) is { } obstacle)
+            return obstacle;
         if (!(await stored.SettleAsync()).Is(out var report, out var refusal))
             return refusal;
         if (report.State != RequestState.Open || await gathering.LacksApprovalsAsync(stored, cancellationToken))

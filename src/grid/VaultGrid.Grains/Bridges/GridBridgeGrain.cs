@@ -11,6 +11,7 @@ internal sealed class GridBridgeGrain(
     RequestDesk requests,
     RequestReader reader,
     Inbox inbox,
+    ChangeQueue changes,
     IRequestHistory history,
     SiteWatch sites
 ) : Grain, IGridBridgeGrain
@@ -64,7 +65,10 @@ internal sealed class GridBridgeGrain(
         EnterAsync<HistoryPage>(async () =>
         {
             var wanted = query.Awaits is null ? query : query with { State = query.State ?? RequestState.Open };
-            if (!(await history.ListAsync(wanted, cancellationToken)).Is(out var page, out var refusal))
+            var listed = query.Changes is { } key
+                ? await changes.ListAsync(key, wanted, cancellationToken)
+                : await history.ListAsync(wanted, cancellationToken);
+            if (!listed.Is(out var page, out var refusal))
                 return refusal;
             if (query.Awaits is { } admin)
                 page = await inbox.NarrowAsync(admin, page, cancellationToken);
@@ -85,6 +89,9 @@ internal sealed class GridBridgeGrain(
 
     public Task<Answer<FetchedCertificate>> FetchCertificateAsync(Hash256 key, string? owner, CancellationToken cancellationToken) =>
         EnterAsync(() => Expiries.FetchAsync(key, owner, cancellationToken));
+
+    public Task<Answer<RevokedKeys>> ListRevokedAdminsAsync(CancellationToken cancellationToken) =>
+        EnterAsync(() => Expiries.ListRevokedAdminsAsync(cancellationToken));
 
     private async Task<ClusterLine> LineAsync(ClusterId cluster, CancellationToken cancellationToken)
     {

@@ -16,6 +16,8 @@ internal sealed class ExpiryGrain(
     TimeProvider time
 ) : Grain, IExpiryGrain
 {
+    private const int MaxRevoked = 500;
+
     private static readonly TimeSpan CollateralEvery = TimeSpan.FromMinutes(10);
     private static readonly Refusal Unpublished = new(RefusalCode.ResourceUnknown, "no authorities have been published yet");
 
@@ -36,7 +38,7 @@ internal sealed class ExpiryGrain(
         nodes.RemoveAll(node => node.Phase == NodeReport.Retired);
         var now = time.GetUtcNow();
         await AskCollateralAsync(nodes.FindAll(MayHaveEvidence), now, cancellationToken);
-        await KeepAsync(_register.Pruned(trusted, now), cancellationToken);
+        await KeepAsync(_register.Pruned(trusted, now), [], trusted, cancellationToken);
 
         var all = OutlookOf(trusted, now).Of(_register, nodes.SelectMany(CertificateOf), kept.State.Collateral);
         var due = all.RemoveAll(expiry => expiry.Stage == Expiry.Later);
@@ -57,7 +59,7 @@ internal sealed class ExpiryGrain(
         var next = _register.Learn(offered, command.AreInUse, trusted, now);
         var outlook = OutlookOf(trusted, now);
         await AnnounceAsync(next.RenewedSince(_register).Select(old => ExpiryEvents.Renewed(outlook.OfRenewed(old), now)));
-        await KeepAsync(next, CancellationToken.None);
+        await KeepAsync(next, offered, trusted, CancellationToken.None);
 
         var keys = offered.Select(certificate => certificate.Key.Hash).Distinct();
         return new LearnedCertificates([.. keys.Where(key => next.Holders.GetValueOrDefault(key)?.Previous is not null)]);
@@ -72,6 +74,9 @@ internal sealed class ExpiryGrain(
                     "the grid knows no certificate of this key: 'vaultgrid grid routine' brings them"
                 )
         );
+
+    public async Task<Answer<RevokedKeys>> ListRevokedAdminsAsync(CancellationToken cancellationToken) =>
+        new RevokedKeys(await TrustedAsync(cancellationToken) is { } trusted ? RevokedWith([], trusted) : []);
 
     private ExpiryOutlook OutlookOf(TrustedAuthorities trusted, DateTimeOffset now) => new(trusted, !sites.Reports.IsDefaultOrEmpty, now);
 
@@ -117,11 +122,30 @@ internal sealed class ExpiryGrain(
             await events.AppendAsync(each);
     }
 
-    private async Task KeepAsync(CertificateRegister next, CancellationToken cancellationToken)
+    private async Task KeepAsync(
+        CertificateRegister next,
+        List<RoleCertificate> offered,
+        TrustedAuthorities trusted,
+        CancellationToken cancellationToken
+    )
     {
-        if (next == _register)
+        var revoked = RevokedWith(offered, trusted).RemoveAll(admin => next.Holders.ContainsKey(admin.Key));
+        if (next == _register && revoked.SequenceEqual(kept.State.RevokedAdmins ?? []))
             return;
-        await kept.WriteAsync(state => state with { Holders = next.ToStored() }, cancellationToken);
+        await kept.WriteAsync(
+            state => state with { Holders = next.ToStored(), RevokedAdmins = revoked.IsEmpty ? null : revoked },
+            cancellationToken
+        );
         _register = next;
+    }
+
+    private ImmutableArray<RevokedKey> RevokedWith(IEnumerable<RoleCertificate> offered, TrustedAuthorities trusted)
+    {
+        var found =
+            from certificate in _register.Holders.Values.Select(holder => holder.Newest).Concat(offered)
+            where certificate.Role == CertificateRole.Admin
+            where ChainVerifier.VerifyIssued(certificate, trusted).Refusal?.Code == RefusalCode.CertificateRevoked
+            select new RevokedKey(certificate.Identity.Uri, certificate.Key.Hash);
+        return [.. (kept.State.RevokedAdmins ?? []).Union(found).TakeLast(MaxRevoked)];
     }
 }

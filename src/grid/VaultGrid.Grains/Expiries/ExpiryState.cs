@@ -13,6 +13,10 @@ internal sealed record ExpiryState
     /// <summary>What is due, at the stage that the feed has.</summary>
     [Id(2)]
     public ImmutableArray<Expiry> Announced { get; init; } = [];
+
+    /// <summary>A list names serial numbers, and a policy names keys: only a certificate ties them together.</summary>
+    [Id(3), Droppable]
+    public ImmutableArray<RevokedKey>? RevokedAdmins { get; init; }
 }
 
 /// <summary>A <see cref="CertificateHolder"/> in DER.</summary>

@@ -155,7 +155,7 @@ internal sealed class KeyGrain([Kept("key")] Kept<KeyState> kept, IRequestHistor
             return refusal;
 
         if (kept.State.Report is { } former && former.Policy != report.Policy)
-            await GrainFactory.KeepFormerPolicyAsync(former.PolicyDocument);
+            await GrainFactory.KeepReplacedPolicyAsync(former.Key, former.PolicyDocument);
 
         // Under another policy other paths may be shown.
         await kept.WriteAsync(state => state with { Report = report, Accounts = [] }, cancellationToken);

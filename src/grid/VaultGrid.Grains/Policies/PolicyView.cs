@@ -70,6 +70,8 @@ internal sealed class PolicyView(OtherSites sites, TimeProvider time)
                 return policy;
         }
 
+        if (request is ChangePolicyRequest change)
+            return Take(change.Policy, (await grains.ChangesOf(change.Key).FindPolicyAsync(change.Policy, cancellationToken)).Document);
         return KeyOf(request) is null && sites.HaveClusterOf(request)
             ? await OfSiteAsync(grains, SiteApprovals.SitesOf(request)[0], cancellationToken)
             : null;

@@ -31,7 +31,7 @@ internal static class RequestDecisions
             Filed = now,
             Changed = now,
             Expires = request.Request.Expires,
-            Key = request.Request is SignRequest sign ? sign.Key : null,
+            Key = request.Request is SignRequest or ChangePolicyRequest ? request.Request.ExistingKey() : null,
         };
     }
 
@@ -77,7 +77,7 @@ internal static class RequestDecisions
             Signatures = carried.Signatures,
             Blamed = carried.Blamed.IsEmpty ? null : carried.Blamed,
             Ceremony = carried.Ceremony ?? report.Ceremony,
-            Key = carried.Key,
+            Key = carried.Key ?? report.Key,
         };
 
     /// <summary>The request after an enclave refused it.</summary>

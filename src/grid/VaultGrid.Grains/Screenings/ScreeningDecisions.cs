@@ -28,7 +28,7 @@ internal static class ScreeningDecisions
         verdict switch
         {
             _ when verdict.Freeze != screening.LastFreeze() => false,
-            _ when IsOfAdmin(verdict) => screening.Holds(),
+            _ when IsOfAdmin(verdict) => verdict.Clears ? screening.Holds() : screening.State == ScreeningState.Refused,
             { Measure: DepositMeasure.Block } => screening.State is ScreeningState.Waiting or ScreeningState.Refused,
             { Measure: DepositMeasure.Freeze } => screening.State is ScreeningState.Cleared or ScreeningState.Released,
             { IsReview: true } => screening.State is ScreeningState.Waiting or ScreeningState.Frozen,

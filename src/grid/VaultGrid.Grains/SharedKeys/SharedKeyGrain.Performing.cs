@@ -64,7 +64,7 @@ internal sealed partial class SharedKeyGrain
         ImmutableArray<NodeId> done = [.. records.Select(record => record.Node)];
         var told = isAgreed && document.Request is ChangePolicyRequest ? await AskEvidenceAsync(done, key, blames, cancellationToken) : [];
         if (told.Count > 0)
-            await GrainFactory.KeepFormerPolicyAsync(key.PolicyDocument);
+            await GrainFactory.KeepReplacedPolicyAsync(key.Birth.Hash(), key.PolicyDocument);
         if (isBegun)
             await kept.WriteAsync(
                 state => Witnessed(state, command, told, blames).WithCarriedOut(command, records, key.Version),

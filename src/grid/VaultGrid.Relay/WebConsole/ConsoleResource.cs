@@ -27,6 +27,9 @@ internal static class ConsoleResource
                 Ids.ParseRequest(Id(http)).Is(out var id, out var refusal) ? await RequestReading.AskAsync(grid, id, cancel) : refusal
             )
         );
+        Add(HttpMethods.Get, StatementRoute.Path, http =>
+            http.AnswerAsync(Json.Value.String, (grid, _) => StatementRoute.AskAsync(grid.Wallet, http))
+        );
         Add(HttpMethods.Post, "/clusters/{id}/verify", http =>
             http.AnswerAsync(Json.Value.AuditVerdict, async (grid, cancel) =>
                 Ids.ParseCluster(Id(http)).Is(out var id, out var refusal)

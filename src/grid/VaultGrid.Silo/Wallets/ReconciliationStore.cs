@@ -115,6 +115,27 @@ internal sealed class ReconciliationStore(ISqlTables tables, IGrainStorageSerial
             cancellationToken
         );
 
+    public async Task<IReadOnlyList<Payment>> ListAddressPaymentsAsync(
+        string account,
+        (string Account, long Number) after,
+        int limit,
+        CancellationToken cancellationToken
+    ) =>
+        await tables.ListAsync(
+            new(
+                """
+                SELECT record FROM wallet_payment WHERE (account, number) > (@after, @number) AND account < @before
+                ORDER BY account, number LIMIT @limit
+                """,
+                ("@after", after.Account),
+                ("@number", after.Number),
+                ("@before", $"{account}`"),
+                ("@limit", limit)
+            ),
+            row => Record<Payment>(row).WithoutBytes(),
+            cancellationToken
+        );
+
     private T Record<T>(System.Data.Common.DbDataReader row) =>
         serializer.Deserialize<T>(new BinaryData(row.GetBlob(0))) ?? throw new InvalidOperationException("A row of the wallet is empty.");
 }

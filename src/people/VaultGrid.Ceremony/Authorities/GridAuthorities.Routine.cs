@@ -31,6 +31,20 @@ public sealed partial class GridAuthorities
     public IReadOnlyList<CurrentCertificate> Current() =>
         [.. AuthoritiesAtHand.SelectMany(CurrentUnder).OrderBy(current => current.Certificate.Identity.Uri, StringComparer.Ordinal)];
 
+    /// <summary>
+    /// One certificate of each administrator's key that has none left, by which a grid can tell who can't approve any more.
+    /// </summary>
+    public IReadOnlyList<RoleCertificate> RevokedAdmins() =>
+        [
+            .. AuthoritiesAtHand
+                .Where(authority => authority.Role == CertificateRole.AdminCa)
+                .SelectMany(IssuedUnder)
+                .Where(each => each.Role == CertificateRole.Admin)
+                .GroupBy(each => each.Key)
+                .Where(ofKey => ofKey.All(each => RevocationOf(each) is not null))
+                .Select(ofKey => ofKey.Last()),
+        ];
+
     /// <summary>Keeps the routine from renewing one of <see cref="Current"/>. <see cref="Renew"/> still can, which undoes this.</summary>
     public void LetLapse(CurrentCertificate current)
     {
@@ -38,7 +52,7 @@ public sealed partial class GridAuthorities
         IssuerOf(current.Certificate)!.LetLapse(current.Certificate.Serial);
     }
 
-    private List<CurrentCertificate> CurrentUnder(RoleCertificate authority)
+    private List<RoleCertificate> IssuedUnder(RoleCertificate authority)
     {
         var issued =
             from folder in Generations(authority.Identity)
@@ -49,7 +63,12 @@ public sealed partial class GridAuthorities
             select folder.Kept(entry.Serial);
 
         // A crash may have left an entry without its certificate.
-        var all = issued.OfType<RoleCertificate>().ToList();
+        return [.. issued.OfType<RoleCertificate>()];
+    }
+
+    private List<CurrentCertificate> CurrentUnder(RoleCertificate authority)
+    {
+        var all = IssuedUnder(authority);
         var visitInterval = MaxVisitInterval;
         var counting = all.FindAll(each => RevocationOf(each) is null);
         return

@@ -33,6 +33,10 @@ internal static class AdministeredKeys
     public static Task<List<ClaimedKey>> ClaimedAsync(Invocation run, string identity) =>
         ClaimedAsync(run, policy => policy.Admins.Any(admin => admin.Identity == identity));
 
+    /// <summary>Their hashes. The certificate that calls the grid may see more, as that of a host for phones does.</summary>
+    public static async Task<HashSet<Hash256?>> HashesAsync(ApproverCall call) =>
+        [.. (await ClaimedAsync(call.Run, call.Person.Identity.Uri)).Select(key => key.Key)];
+
     public static async Task<List<ClaimedKey>> ClaimedAsync(Invocation run, Predicate<KeyPolicy> isWanted)
     {
         var shared = await Listing.AllAsync(page => run.Grid.SharedKeys.ListAsync(page, run.Cancellation), new SharedKeyQuery());

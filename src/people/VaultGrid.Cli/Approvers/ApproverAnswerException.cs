@@ -1,11 +1,9 @@
-using System.Text.Json.Nodes;
-
 namespace VaultGrid.Cli.Approvers;
 
 /// <summary>Ends a call with an answer that is no refusal, such as the challenge that a passkey must sign first.</summary>
-internal sealed class ApproverAnswerException(int status, JsonObject answer) : Exception
+internal sealed class ApproverAnswerException(int status, PageProblem answer) : Exception
 {
     public int Status => status;
 
-    public JsonObject Answer => answer;
+    public PageProblem Answer => answer;
 }

@@ -1,6 +1,9 @@
 using System.Text.Json.Nodes;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
+using VaultGrid.Cli.Keys;
+using VaultGrid.Cli.Requests;
+using VaultGrid.Client;
 using VaultGrid.Model.Certificates;
 using VaultGrid.Model.Json;
 
@@ -24,6 +27,25 @@ internal sealed class ApproverCall(Invocation run, HttpContext http, IApproverDo
     public Task CheckConcernsAsync(Request request) => door.CheckConcernsAsync(Person, request);
 
     public string Route(string name) => (string)http.GetRouteValue(name)!;
+
+    /// <summary>A parameter of the query; null where it is left out.</summary>
+    public string? Query(string name) => http.Request.Query[name];
+
+    /// <summary>A listing's query, for the page that is asked for.</summary>
+    public T Paged<T>(T query)
+        where T : PageQuery =>
+        query with
+        {
+            After = Query("after"),
+            Limit = int.TryParse(Query("limit"), out var limit) ? limit : PageQuery.LimitMax,
+        };
+
+    /// <summary>Files a change of the key for the reason that was typed, or for <paramref name="purpose"/>.</summary>
+    public async Task<FiledProposal> ProposeAsync(NamedKey key, KeyAction action, string? purpose = null, RequestId? id = null)
+    {
+        var terms = await RequestOptions.DefaultTermsAsync(run, purpose ?? Reason());
+        return await ChangeFiling.FileAsync(run, key.Cluster, KeyTerms.Of(key), action, terms with { Id = id ?? terms.Id });
+    }
 
     /// <summary>Null for a field that was left empty.</summary>
     public string? OptionalText(string member) =>

@@ -77,7 +77,7 @@ internal static class ApproverHost
         ConsoleSite.MapForApprover(app, door.IsForReviewer);
 
         var routes = new ApproverRoutes(app, run, door);
-        routes.Get("/console/api/caller", call => Task.FromResult<JsonNode>(call.Person.Identity.Uri));
+        routes.Get("/console/api/caller", call => Task.FromResult(call.Person.Identity.Uri));
         var cases = new CaseRoutes();
         cases.Map(routes);
         if (door.IsForReviewer)
@@ -88,9 +88,9 @@ internal static class ApproverHost
 
         new RequestRoutes().Map(routes);
         new DepositRoutes().Map(routes);
+        WalletRoutes.Map(routes);
         KeyListing.Map(routes);
         KeyRoutes.Map(routes);
-        PhoneRoutes.Map(routes);
         FreezeRoutes.Map(routes);
         door.Map(routes);
         return app;

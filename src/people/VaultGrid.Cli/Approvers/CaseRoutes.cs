@@ -34,29 +34,21 @@ internal sealed class CaseRoutes
     }
 
     // The grid's word: nothing is signed from it.
-    private static async Task<JsonNode> QueuesAsync(ApproverCall call)
+    private static async Task<CaseQueueLine[]> QueuesAsync(ApproverCall call)
     {
         var run = call.Run;
-        var queues = new List<JsonNode>();
+        var queues = new List<CaseQueueLine>();
         foreach (var key in await AdministeredKeys.ClaimedAsync(run, policy => VerdictCheck.IsReviewer(policy, call.Person)))
         {
             var waiting = await run.Grid.Wallet.ListScreeningsAsync(key.Cluster, key.Key, new(), run.Cancellation).OrEnd();
-            queues.Add(
-                new JsonObject
-                {
-                    ["key"] = key.Key.ToString(),
-                    ["name"] = $"{key.Cluster}/{key.Name}",
-                    ["waiting"] = waiting.Items.Count,
-                    ["hasMore"] = waiting.Next is not null,
-                    ["oldest"] = waiting.Items is [var first, ..] ? first.Asked : null,
-                }
-            );
+            var oldest = waiting.Items is [var first, ..] ? first.Asked : default(DateTimeOffset?);
+            queues.Add(new(key.Key, $"{key.Cluster}/{key.Name}", waiting.Items.Count, HasMore: waiting.Next is not null, oldest));
         }
 
-        return new JsonArray([.. queues]);
+        return [.. queues];
     }
 
-    private static async Task<JsonNode> ExportAsync(ApproverCall call)
+    private static async Task<string> ExportAsync(ApproverCall call)
     {
         var key = (await QueueOfAsync(call)).Key;
         var export = new CaseExport(key.Cluster, key.Key)
@@ -68,7 +60,7 @@ internal sealed class CaseRoutes
         return text.ToString();
     }
 
-    private async Task<JsonNode> ListAsync(ApproverCall call)
+    private async Task<CaseList> ListAsync(ApproverCall call)
     {
         var queue = await QueueOfAsync(call);
         var asked = call.Http.Request.Query;
@@ -82,12 +74,7 @@ internal sealed class CaseRoutes
         );
         foreach (var one in cases)
             _shown.Add(call, one.Status.Id);
-        return new JsonObject
-        {
-            ["name"] = queue.Key.Policy.KeyId.ToString(),
-            ["items"] = new JsonArray([.. cases.Select(one => one.ToJson())]),
-            ["next"] = next,
-        };
+        return new CaseList(queue.Key.Policy.KeyId.ToString(), [.. cases.Select(one => one.ToJson())], next);
     }
 
     private async Task<JsonNode> DecideAsync(ApproverCall call, ReviewDecision decision)

@@ -1,8 +1,5 @@
-using System.Text.Json;
-using System.Text.Json.Nodes;
 using VaultGrid.Cli.Keys;
 using VaultGrid.Client;
-using VaultGrid.Client.Json;
 
 namespace VaultGrid.Cli.Approvers;
 
@@ -11,7 +8,7 @@ internal static class FreezeRoutes
 {
     public static void Map(ApproverRoutes routes)
     {
-        routes.Get("/console/api/keys/{key}/freezes", ListAsync);
+        routes.Get("/console/api/keys/{key}/freezes", async call => await AskAsync(call.Run, await AdministeredKeys.OfRouteAsync(call)));
         routes.Post("/console/api/keys/{key}/freeze", FreezeAsync);
         routes.Post("/console/api/keys/{key}/lift", LiftAsync);
     }
@@ -19,26 +16,17 @@ internal static class FreezeRoutes
     private static Task<KeyFreezes> AskAsync(Invocation run, NamedKey key) =>
         run.Grid.GetFreezesAsync(key.Cluster, key.Key, run.Cancellation).OrEnd();
 
-    private static async Task<JsonNode> ListAsync(ApproverCall call)
-    {
-        var told = await AskAsync(call.Run, await AdministeredKeys.OfRouteAsync(call));
-        return JsonSerializer.SerializeToNode(told, VaultGridJson.Answers.KeyFreezes)!;
-    }
-
-    private static async Task<JsonNode> FreezeAsync(ApproverCall call)
+    private static async Task<FreezeOutcome> FreezeAsync(ApproverCall call)
     {
         var hash = AdministeredKeys.HashOfRoute(call);
         var key = await KeyToFreeze.FindAsync(call.Run, call.Person, () => AdministeredKeys.OfRouteAsync(call), one => one.Key == hash);
         var receipts = await KeyFreezing.SendAsync(call.Run, key, Sign(call, key.Key, key.Policy));
         if (key.IsHearsay)
-            return new JsonObject { ["stopsSigning"] = false, ["summary"] = KeyFreezing.Unproved };
-        return new JsonObject
+            return new FreezeOutcome(StopsSigning: false, KeyFreezing.Unproved);
+        return new FreezeOutcome(receipts.StopsSigning, receipts.Summary, key.Policy.KeyId.ToString())
         {
-            ["name"] = key.Policy.KeyId.ToString(),
-            ["stopsSigning"] = receipts.StopsSigning,
-            ["summary"] = receipts.Summary,
-            ["confirmed"] = string.Join(", ", receipts.Confirmed),
-            ["unconfirmed"] = string.Join(", ", receipts.Unconfirmed.Select(holder => holder.Node)),
+            Confirmed = string.Join(", ", receipts.Confirmed),
+            Unconfirmed = string.Join(", ", receipts.Unconfirmed.Select(holder => holder.Node)),
         };
     }
 
@@ -50,14 +38,12 @@ internal static class FreezeRoutes
         return freeze;
     }
 
-    private static async Task<JsonNode> LiftAsync(ApproverCall call)
+    private static async Task<FiledProposal> LiftAsync(ApproverCall call)
     {
         var key = await AdministeredKeys.OfRouteAsync(call);
         var client = call.OptionalText("client");
         var freeze = (await AskAsync(call.Run, key)).Items.FirstOrDefault(one => one.Client == client)
             ?? throw CommandEndedException.Refused(new Refusal(RefusalCode.StateConflict, "the grid knows no such freeze any more"));
-
-        var lifted = key.Policy with { Lifts = key.Policy.Lifts.Lifting(client, freeze.Round) };
-        return await Proposals.ChangePolicyAsync(call.Run, key, lifted.Following(key.Policy, keepsRequests: true).OrEnd(), call.Reason());
+        return await call.ProposeAsync(key, KeyActions.Lift(key.Key, freeze));
     }
 }

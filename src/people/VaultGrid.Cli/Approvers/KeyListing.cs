@@ -1,8 +1,5 @@
-using System.Text.Json;
-using System.Text.Json.Nodes;
-using VaultGrid.Cli.Wallets;
+using VaultGrid.Cli.Keys;
 using VaultGrid.Client;
-using VaultGrid.Client.Json;
 
 namespace VaultGrid.Cli.Approvers;
 
@@ -13,48 +10,42 @@ internal static class KeyListing
 
     public static void Map(ApproverRoutes routes)
     {
-        routes.Get("/console/api/keys", async call => new JsonArray([.. (await KeysAsync(call)).Select(Json)]));
+        routes.Get("/console/api/keys", async call => (await KeysAsync(call)).Select(Named).ToArray());
         routes.Get("/console/api/key-news", NewsAsync);
     }
 
     private static Task<List<ClaimedKey>> KeysAsync(ApproverCall call) => AdministeredKeys.ClaimedAsync(call.Run, call.Person.Identity.Uri);
 
-    private static JsonObject Json(ClaimedKey key) =>
-        new()
-        {
-            ["key"] = key.Key.ToString(),
-            ["name"] = key.Name.ToString(),
-            ["cluster"] = key.Cluster.ToString(),
-        };
+    private static KeyNews Named(ClaimedKey key) => new(key.Key, key.Name.ToString(), key.Cluster.ToString());
 
-    private static async Task<JsonNode> NewsAsync(ApproverCall call)
+    private static async Task<KeyNews[]> NewsAsync(ApproverCall call)
     {
-        var news = new List<JsonNode>();
+        var news = new List<KeyNews>();
         foreach (var some in (await KeysAsync(call)).Chunk(KeysAtOnce))
             news.AddRange(await Task.WhenAll(some.Select(key => NewsOfAsync(call.Run, key))));
-        return new JsonArray([.. news]);
+        return [.. news];
     }
 
     // A key whose nodes are down must not hide the others.
-    private static async Task<JsonNode> NewsOfAsync(Invocation run, ClaimedKey key)
+    private static async Task<KeyNews> NewsOfAsync(Invocation run, ClaimedKey key)
     {
-        var json = Json(key);
+        var news = Named(key);
         try
         {
-            var freezes = await run.Grid.GetFreezesAsync(key.Cluster, key.Key, run.Cancellation).OrEnd();
-            json["freezes"] = JsonSerializer.SerializeToNode(freezes, VaultGridJson.Answers.KeyFreezes);
+            news = news with { Freezes = await run.Grid.GetFreezesAsync(key.Cluster, key.Key, run.Cancellation).OrEnd() };
 
             var query = new ScreeningQuery { State = ScreeningStates.Refused };
             var refused = await Listing
                 .AllAsync(page => run.Grid.Wallet.ListScreeningsAsync(key.Cluster, key.Key, page, run.Cancellation), query)
                 .OrEnd();
-            json["refused"] = new JsonArray([.. refused.Where(one => one.Deposit is not null).Select(ScreeningCommands.Json)]);
+            news = news with { Refused = refused.FindAll(one => one.Deposit is not null) };
+
+            var queue = await ChangeQueue.ReadAsync(run, key.Key, KeyPolicy.Parse(key.PolicyDocument.Span).OrEnd()).OrEnd();
+            return news with { Lost = ChangeLine.AllOf(queue, run.Now).FindAll(change => change.IsLost) };
         }
         catch (CommandEndedException ended)
         {
-            json["problem"] = ended.Message;
+            return news with { Problem = ended.Message };
         }
-
-        return json;
     }
 }

@@ -1,10 +1,7 @@
 using System.Globalization;
-using System.Text.Json;
-using System.Text.Json.Nodes;
+using VaultGrid.Cli.Keys;
 using VaultGrid.Client;
-using VaultGrid.Client.Json;
 using VaultGrid.Model.Rules;
-using VaultGrid.WebConsole;
 
 namespace VaultGrid.Cli.Approvers;
 
@@ -15,72 +12,75 @@ internal static class KeyRoutes
     {
         routes.Get("/console/api/keys/{key}", ReadAsync);
         routes.Get("/console/api/keys/{key}/limits", LimitsAsync);
-        routes.Post("/console/api/keys/{key}/add-payee", call => ProposeAsync(call, WithPayee));
-        routes.Post("/console/api/keys/{key}/remove-payee", call => ProposeAsync(call, WithoutPayee));
-        routes.Post("/console/api/keys/{key}/price", call => ProposeAsync(call, WithPrice));
+        routes.Get("/console/api/keys/{key}/changes", ChangesAsync);
+        routes.Post("/console/api/keys/{key}/changes/{id}/again", AgainAsync);
+        Propose("add-payee", call =>
+            KeyActions.AddPayees([new(call.Text("address"), call.OptionalText("name"), call.OptionalText("list"))])
+        );
+        Propose("add-payees", call => KeyActions.AddPayees(PayeeSheet.Of(call.Bytes("file"), call.OptionalText("list")).OrEnd()));
+        Propose("remove-payee", call => KeyActions.RemovePayee(call.Text("address"), list: null));
+        Propose("price", call => KeyActions.SetPrices([PriceOf(call)]));
+        Propose("phones/remove", call => KeyActions.RemovePhone(call.Text("code")));
+
+        void Propose(string name, Func<ApproverCall, KeyAction> parse) =>
+            routes.Post($"/console/api/keys/{{key}}/{name}", async call =>
+                await call.ProposeAsync(await AdministeredKeys.OfRouteAsync(call), parse(call))
+            );
     }
 
-    private static async Task<JsonNode> ProposeAsync(ApproverCall call, Func<ApproverCall, KeyPolicy, Outcome<KeyPolicy>> change)
-    {
-        var key = await AdministeredKeys.OfRouteAsync(call);
-        return await Proposals.ChangePolicyAsync(call.Run, key, change(call, key.Policy).OrEnd(), call.Reason());
-    }
-
-    private static Outcome<KeyPolicy> WithPayee(ApproverCall call, KeyPolicy inForce) =>
-        RoutineChanges.AddPayee(inForce, call.Text("address"), call.OptionalText("name"), call.OptionalText("list"));
-
-    private static Outcome<KeyPolicy> WithoutPayee(ApproverCall call, KeyPolicy inForce) =>
-        RoutineChanges.RemovePayee(inForce, call.Text("address"), list: null);
-
-    private static Outcome<KeyPolicy> WithPrice(ApproverCall call, KeyPolicy inForce)
+    private static PolicyPrice PriceOf(ApproverCall call)
     {
         var today = call.Run.Now.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
-        return PolicyPrice
-            .Understand($"{call.Text("symbol")} {call.Text("price")} {call.Text("currency")} {today}")
-            .Then(price => RoutineChanges.SetPrices(inForce, [price]));
+        return PolicyPrice.Understand($"{call.Text("symbol")} {call.Text("price")} {call.Text("currency")} {today}").OrEnd();
     }
 
-    private static async Task<JsonNode> ReadAsync(ApproverCall call)
+    private static async Task<FiledProposal> AgainAsync(ApproverCall call)
     {
         var key = await AdministeredKeys.OfRouteAsync(call);
-        var rules = key.Policy.Rules;
-        var clients = key.Policy.Permissions.Where(grant => !key.Policy.OnlyScreens(grant));
-        return new JsonObject
-        {
-            ["key"] = key.Key.ToString(),
-            ["name"] = key.Policy.KeyId.ToString(),
-            ["clients"] = new JsonArray([.. clients.Select(grant => (JsonNode)grant.Identity.Split('/')[^1])]),
-            ["payees"] = rules is null ? null : new JsonArray([.. ListedPayee.AllOf(rules).Select(Json)]),
-            ["prices"] = new JsonArray([.. (rules?.Prices ?? []).Select(Json)]),
-            ["policy"] = JsonNode.Parse(key.Policy.ToUtf8()),
-            ["phones"] = PhoneRoutes.Json(key.Policy),
-            ["summary"] = JsonSerializer.SerializeToNode([.. PolicySummary.Of(key.Policy)], ReadingJson.Pages.SummaryLineArray),
-        };
+        var (action, purpose) = await ChangeFiling.AgainAsync(call.Run, KeyTerms.Of(key), RequestRoutes.IdOfRoute(call));
+        return await call.ProposeAsync(key, action, purpose);
     }
 
-    private static async Task<JsonNode> LimitsAsync(ApproverCall call)
+    private static async Task<List<ChangeLine>> ChangesAsync(ApproverCall call)
     {
         var key = await AdministeredKeys.OfRouteAsync(call);
-        if (key.Policy.Rules is not { HasTotals: true })
-            return new JsonObject { ["items"] = new JsonArray() };
-        var told = await call.Run.Grid.ListKeyLimitsAsync(new KeyLimitsQuery { Key = key.Key }, call.Run.Cancellation).OrEnd();
-        return JsonSerializer.SerializeToNode(told, VaultGridJson.Answers.KeyLimitsPage)!;
+        return ChangeLine.AllOf(await ChangeQueue.ReadAsync(call.Run, key.Key, key.Policy).OrEnd(), call.Run.Now);
     }
 
-    private static JsonObject Json(ListedPayee payee) =>
-        new()
+    private static async Task<OwnKey> ReadAsync(ApproverCall call)
+    {
+        var key = await AdministeredKeys.OfRouteAsync(call);
+        var policy = key.Policy;
+        var approvers = new PolicyApprovers(
+            policy,
+            (await new ReadingContext().WithRevocationsAsync(call.Run.Grid, call.Run.Cancellation)).RevokedKeys
+        );
+        return new OwnKey(key.Key, policy.KeyId.ToString(), policy.Number)
         {
-            ["address"] = payee.Address,
-            ["name"] = payee.Name,
-            ["lists"] = new JsonArray([.. payee.Lists.Select(list => (JsonNode)list)]),
+            Quorum = policy.Quorum,
+            Approvers = [.. approvers.Able.Select(admin => $"{admin}")],
+            QuorumProblem = approvers.Problem,
+            Clients = [.. policy.Permissions.Where(grant => !policy.OnlyScreens(grant)).Select(grant => grant.Identity.Split('/')[^1])],
+            Payees = policy.Rules is { } rules ? [.. ListedPayee.AllOf(rules)] : null,
+            Prices =
+            [
+                .. (policy.Rules?.Prices ?? []).Select(price => new PriceLine(
+                    price.Symbol,
+                    $"{price.Worth}",
+                    price.Worth.Symbol,
+                    $"{price.Day:O}"
+                )),
+            ],
+            Phones = [.. policy.OwnPasskeys.Select(phone => new PhoneLine($"{policy.Named(phone.Identity)}", phone.Origin, phone.Code))],
+            Summary = [.. PolicySummary.Of(policy)],
         };
+    }
 
-    private static JsonObject Json(PolicyPrice price) =>
-        new()
-        {
-            ["symbol"] = price.Symbol,
-            ["worth"] = price.Worth.ToString(),
-            ["currency"] = price.Worth.Symbol,
-            ["day"] = $"{price.Day:O}",
-        };
+    private static async Task<Page<KeyLimitsStatus>> LimitsAsync(ApproverCall call)
+    {
+        var key = await AdministeredKeys.OfRouteAsync(call);
+        return key.Policy.Rules is { HasTotals: true }
+            ? await call.Run.Grid.ListKeyLimitsAsync(new KeyLimitsQuery { Key = key.Key }, call.Run.Cancellation).OrEnd()
+            : new Page<KeyLimitsStatus>([], null);
+    }
 }

@@ -1,10 +1,7 @@
-using System.Text.Json;
-using System.Text.Json.Nodes;
 using VaultGrid.Cli.Approvals;
 using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Requests;
 using VaultGrid.Client;
-using VaultGrid.Client.Json;
 using VaultGrid.WebConsole;
 
 namespace VaultGrid.Cli.Approvers;
@@ -20,33 +17,32 @@ internal sealed class RequestRoutes
     public void Map(ApproverRoutes routes)
     {
         routes.Get("/v1/requests", ListAsync);
-        routes.Get("/v1/requests/{id}", async call => Json((await FetchAsync(call)).Status!));
+        routes.Get("/v1/requests/{id}", async call => (await FetchAsync(call)).Status!);
         routes.Get("/console/api/requests/{id}", ReadAsync);
         routes.Post("/console/api/requests/{id}/approve", ApproveAsync);
         routes.Post("/console/api/requests/{id}/reject", RejectAsync);
     }
 
-    private static JsonNode Json(RequestStatus status) => JsonSerializer.SerializeToNode(status, VaultGridJson.Answers.RequestStatus)!;
+    public static RequestId IdOfRoute(ApproverCall call) =>
+        RequestId.TryParse(call.Route("id"), out var id) ? id : throw CommandEndedException.Usage("this link has no request's id");
 
-    private static async Task<JsonNode> ListAsync(ApproverCall call)
+    // Whatever a page names, only the person's own inbox is listed, or the history of their keys.
+    private static async Task<Page<RequestStatus>> ListAsync(ApproverCall call)
     {
-        var asked = call.Http.Request.Query;
-        var limit = int.TryParse(asked["limit"], out var wanted) ? wanted : PageQuery.LimitMax;
-        var query = new RequestQuery
-        {
-            Awaits = call.Person.Identity.Uri,
-            After = asked["after"],
-            Limit = limit,
-        };
+        var query = call.Paged(new RequestQuery { State = call.Query("state") });
+        if (call.Query("awaits") is not null)
+            return await call.Run.Grid.ListRequestsAsync(query with { Awaits = call.Person.Identity.Uri }, call.Run.Cancellation).OrEnd();
+        var keys = await AdministeredKeys.HashesAsync(call);
+        if (keys.Count == 0)
+            return new Page<RequestStatus>([], null);
         var page = await call.Run.Grid.ListRequestsAsync(query, call.Run.Cancellation).OrEnd();
-        return JsonSerializer.SerializeToNode(page, VaultGridJson.Answers.RequestPage)!;
+        return page with { Items = [.. page.Items.Where(request => keys.Contains(request.Key))] };
     }
 
     // The pages go on with the id in the status, and read a request again when its hash there changes.
     private async Task<PendingRequest> FetchAsync(ApproverCall call)
     {
-        if (!RequestId.TryParse(call.Route("id"), out var id))
-            throw CommandEndedException.Usage("this link has no request's id");
+        var id = IdOfRoute(call);
         var request = await PendingRequest.FetchAsync(call.Run, id);
         if (!_rejectable.Has(call, request.Hash))
             await call.CheckConcernsAsync(request.File.Request.Request);
@@ -67,16 +63,20 @@ internal sealed class RequestRoutes
             );
     }
 
-    private async Task<JsonNode> ReadAsync(ApproverCall call)
+    private async Task<RequestReading> ReadAsync(ApproverCall call)
     {
         var reading = await OwnReading.OfAsync(call.Run, await FetchAsync(call));
-        _rejectable.Add(call, reading.Hash);
-        if (reading.IsApprovable)
-            _approvable.Add(call, reading.Hash);
-        return JsonSerializer.SerializeToNode(reading, ReadingJson.Pages.RequestReading)!;
+        foreach (var hash in reading.Alternatives.Select(other => other.Hash).Prepend(reading.Hash))
+        {
+            _rejectable.Add(call, hash);
+            if (reading.IsApprovable)
+                _approvable.Add(call, hash);
+        }
+
+        return reading;
     }
 
-    private async Task<JsonNode> ApproveAsync(ApproverCall call)
+    private async Task<RequestStatus> ApproveAsync(ApproverCall call)
     {
         var run = call.Run;
         var request = await FetchShownAsync(call, _approvable);
@@ -86,12 +86,12 @@ internal sealed class RequestRoutes
 
         var approval = new RequestApproval(call.Person.Der, call.Sign(ApprovalStatement.For(request.Hash)));
         run.Screen.Progress($"{call.Person.Identity} approved request {request.Id}, hash {request.Hash}");
-        return Json(
-            await FiledRequests.SendAsync(run, request.File, () => run.Grid.ApproveAsync(request.Id, approval, run.Cancellation).OrEnd())
+        return await FiledRequests.SendAsync(run, request.File, () =>
+            run.Grid.ApproveAsync(request.Id, approval, run.Cancellation).OrEnd()
         );
     }
 
-    private async Task<JsonNode> RejectAsync(ApproverCall call)
+    private async Task<RequestStatus> RejectAsync(ApproverCall call)
     {
         var run = call.Run;
         var reason = call.Reason();
@@ -99,6 +99,6 @@ internal sealed class RequestRoutes
 
         var rejection = new Rejection(call.Person.Der, call.Sign(RejectionStatement.For(request.Hash, reason)), reason);
         run.Screen.Progress($"{call.Person.Identity} rejected request {request.Id}, hash {request.Hash}");
-        return Json(await FiledRequests.SendAsync(run, request.File, () => RejectionFile.SubmitAsync(run, request.File, rejection)));
+        return await FiledRequests.SendAsync(run, request.File, () => RejectionFile.SubmitAsync(run, request.File, rejection));
     }
 }

@@ -47,6 +47,8 @@ internal sealed class CaRevokeCommand()
         ).OrEnd();
         if (certificate is not null)
             WarnOfRenewals(run, authorities, certificate);
+        if ((certificate?.Identity ?? identity)!.Role == CertificateRole.Admin)
+            QuorumWarnings.AfterRevoking(run, authorities, run.Get(_directory));
         var count = Revoked(authorities) - before;
         var report = Lists.Report(run, [list], authorities);
         report.Json["newlyRevoked"] = count;

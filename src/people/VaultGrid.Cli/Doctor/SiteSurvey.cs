@@ -44,6 +44,9 @@ internal sealed class SiteSurvey
     /// <summary>What the grid's own checks found.</summary>
     public required Outcome<GridChecks> Checks { get; init; }
 
+    /// <summary>The administrators who can't approve any more.</summary>
+    public required Outcome<Page<RevokedAdmin>> RevokedAdmins { get; init; }
+
     /// <summary>All sites that answered, this one too: a key's holders may be at any of them.</summary>
     public IReadOnlyList<SiteSurvey> All { get; set; } = [];
 
@@ -85,6 +88,7 @@ internal sealed class SiteSurvey
             HostsAsked = run.Time.GetUtcNow(),
             Hosts = await grid.GetHostsAsync(run.Cancellation),
             HostsAnswered = run.Time.GetUtcNow(),
+            RevokedAdmins = await grid.ListRevokedAdminsAsync(run.Cancellation),
             Checks = await grid.GetChecksAsync(run.Cancellation),
         };
     }

@@ -9,6 +9,7 @@ internal static class GridCommands
             new GridUpCommand(),
             new Guides.GridInitCommand(),
             new Guides.GridRebuildCommand(),
+            new Guides.AdminReplaceCommand(),
             new GridStatusCommand(),
             new Routine.GridRoutineCommand(),
             new Routine.GridCertificateCommand(),

@@ -29,7 +29,7 @@ internal static class AdminNames
         ];
     }
 
-    private static AdminName Understand(string text)
+    public static AdminName Understand(string text)
     {
         if (
             text.Split('=', 2) is not [var digits, var written]

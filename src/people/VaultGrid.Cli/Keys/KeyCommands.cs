@@ -24,6 +24,7 @@ internal static class KeyCommands
             new KeyPriceCommand(),
             new KeyFreezeCommand(),
             new KeyUnfreezeCommand(),
+            new KeyChangesCommand(),
             new KeyBackupCommand(
                 """
                 vaultgrid key backup 1/treasury --request backup.json --approval 1.approval --approval 2.approval --admin admin-1.pem --admin admin-2.pem --out treasury.backup

@@ -29,7 +29,7 @@ internal sealed class KeyLimitsCommand()
                 Totals = [],
             };
         var report = new Report(JsonSerializer.SerializeToNode(status, VaultGridJson.Answers.KeyLimitsStatus)!);
-        await KnownFreezes.AddAsync(run, report, key.Cluster, key.Key, policy: default);
+        await KnownFreezes.AddAsync(run, report, key.Cluster, key.Key, key.Policy.ToUtf8());
         if (status.Totals.Count == 0)
             return report.Line($"the policy of '{located.Name}' has no totals");
         foreach (var total in status.Totals)

@@ -7,6 +7,7 @@ namespace VaultGrid.Cli.Keys;
 internal sealed class KeyPolicyCommand : ExistingKeyVerb
 {
     private readonly PolicyOptions _policy = new(isFirst: false);
+    private readonly Option<string?> _swap = AdminSwap.Option();
     private readonly Option<bool> _noRules = Inputs.Flag("--no-rules", "The key signs whatever the quorum approves");
     private readonly Option<bool> _nobody = Inputs.Flag("--permit-nobody", "No client may use the key without approvals from now on");
     private readonly Option<bool> _never = Inputs.Flag("--refresh-never", "Shares are refreshed only when administrators approve");
@@ -20,7 +21,7 @@ internal sealed class KeyPolicyCommand : ExistingKeyVerb
     public KeyPolicyCommand(string name, string example, KeyCustody? only = null)
         : base(name, "Write the request to change a key's policy; what isn't given stays", example, only)
     {
-        Offer(ForPolicies, [.. _policy.Common, _nobody, _policy.Rules, _noRules, _keeps]);
+        Offer(ForPolicies, [.. _policy.Common, _swap, _nobody, _policy.Rules, _noRules, _keeps]);
         Offer([KeyCustody.Shared], [_policy.Refresh, _never]);
         Offer(ForPolicies, [.. _inForce.All, .. _request.All]);
     }
@@ -41,13 +42,19 @@ internal sealed class KeyPolicyCommand : ExistingKeyVerb
         var key = await _inForce.ReadAsync(run, located.Cluster, located.Name, located.Shared);
         CheckOptions(run, key.Kind.Custody());
 
-        var given = _policy.WithUsablePaths(run, _policy.Over(run, Unchanged(run, key.Policy), key.Kind), key.Kind);
+        var given = _policy.WithUsablePaths(
+            run,
+            _policy.Over(run, Unchanged(run, AdminSwap.Read(run.Get(_swap))?.In(key.Policy) ?? key.Policy), key.Kind),
+            key.Kind
+        );
         var usable = key.KnownKind is { } kind ? _policy.WithUsableAlgorithms(run, given, kind) : given;
         var next = usable.Following(key.Policy, run.Get(_keeps)).OrEnd();
         NewRules.Check(run, next, run.Get(_policy.Rules), key.Policy);
         NoteLost(run, key.Policy, next);
         if (run.IsGiven(_policy.Clients) && IdlePermits.Find(next, key.Kind) is var (why, hint))
             run.Screen.Progress($"warning: {why}; {hint}");
+        if (!_inForce.IsGiven(run))
+            ChangeOutput.Warn(run, (await ChangeQueue.ReadOrEmptyAsync(run, key.Key, key.Policy)).RivalWarnings(key.Policy, next));
         return await _request.WriteChangeAsync(run, located.Cluster, key, next);
     }
 

@@ -14,13 +14,16 @@ internal sealed class ChangeAdminsCommand()
     private readonly Option<string> _inForce = Inputs.Required("--admins FILE", "The administrators' policy in force");
     private readonly Option<int> _quorum = PolicyInputs.Quorum().With(required: false);
     private readonly Option<string[]> _next = PolicyInputs.Admins().With(required: false);
+    private readonly Option<string?> _swap = AdminSwap.Option();
     private readonly Option<string[]> _names = AdminNames.Option();
     private readonly RequestOptions _request = new();
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
         var inForce = AdminsInForce.Read(run.Get(_inForce));
-        var admins = run.IsGiven(_next) ? PolicyInputs.ReadAdmins(run.Get(_next)) : inForce.Admins;
+        var admins = run.IsGiven(_next)
+            ? PolicyInputs.ReadAdmins(run.Get(_next))
+            : (AdminSwap.Read(run.Get(_swap))?.In(inForce) ?? inForce).Admins;
         var next = PolicyInputs.Checked(
             inForce with
             {

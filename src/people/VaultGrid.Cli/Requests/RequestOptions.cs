@@ -12,12 +12,19 @@ namespace VaultGrid.Cli.Requests;
 /// <summary>
 /// Options of every command that writes a request. What they don't say is asked of the grid; with all of them no grid is needed.
 /// </summary>
-internal sealed class RequestOptions(string? usualPurpose = null) : OptionGroup
+internal sealed class RequestOptions(string? usualPurpose = null, bool mayBeFiled = false) : OptionGroup
 {
     private static readonly TimeSpan DefaultLife = TimeSpan.FromHours(24);
 
     public Option<string> Out { get; } =
-        Inputs.Required("--out FILE", "Where the request goes; a document that the request names goes beside the request");
+        Inputs
+            .Required(
+                "--out FILE",
+                mayBeFiled
+                    ? "Write the request here, with the next policy beside it [default: file it into the key's queue]"
+                    : "Where the request goes; a document that the request names goes beside the request"
+            )
+            .With(required: !mayBeFiled);
 
     public Option<string> Purpose { get; } =
         Inputs.Required("--purpose TEXT", "What the request is for, in your words").With(required: usualPurpose is null);
@@ -33,7 +40,8 @@ internal sealed class RequestOptions(string? usualPurpose = null) : OptionGroup
     /// <param name="delay">The longest that the key's rules have it wait once it is approved.</param>
     public async Task<RequestTerms> ReadAsync(Invocation run, TimeSpan delay = default)
     {
-        _ = OutputFiles.Check(run.Get(Out));
+        if (run.IsGiven(Out))
+            _ = OutputFiles.Check(run.Get(Out));
         var life = run.Get(Expires) ?? DefaultLife + delay;
         if (life > Request.LongestLife)
             throw CommandEndedException.Usage($"--expires is at most {Request.LongestLife.Days}d");

@@ -19,7 +19,13 @@ internal sealed record RequestView(ReadingContext Context)
     /// <summary>All that the grid tells this caller about a filed request.</summary>
     public static async Task<ReadingContext> AskAsync(Invocation run, Request request, RequestStatus status)
     {
-        // An administrator's certificate can ask for nothing more than what came with the request.
+        var context = await DocumentsAsync(run, request, status);
+        return status.State == "open" ? await context.WithRevocationsAsync(run.Grid, run.Cancellation) : context;
+    }
+
+    private static async Task<ReadingContext> DocumentsAsync(Invocation run, Request request, RequestStatus status)
+    {
+        // An administrator's certificate can't ask for every document, so they come with the request.
         if (status.InForce is { } inForce && run.Identity.Certificate.Role == Model.Certificates.CertificateRole.Admin)
             return new ReadingContext
             {

@@ -33,6 +33,7 @@ internal sealed class GridRoutineCommand()
         KeepOwnBundle(run);
         var report = await new RenewedNodes(run, parcel, bundle).InstallAsync(published);
         await holders.TellGridAsync(report);
+        await Ca.QuorumWarnings.AfterPublishingAsync(run, parcel.RevokedAdmins);
         await ExpiryText.AddNextAsync(run, report);
         report = await PublishedLists.ConfirmAsync(run, bundle, published, report);
         if (clashes.Count == 0)

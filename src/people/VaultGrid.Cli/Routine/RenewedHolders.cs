@@ -32,7 +32,12 @@ internal sealed class RenewedHolders(Invocation run, RoutineParcel parcel, Trust
     public async Task TellGridAsync(Report report)
     {
         var waiting = new HashSet<Hash256>();
-        foreach (var some in parcel.Certificates.Where(each => each.Identity.Node is null).Chunk(CertificateSightings.MostAtOnce))
+        foreach (
+            var some in parcel
+                .Certificates.Where(each => each.Identity.Node is null)
+                .Concat(parcel.RevokedAdmins)
+                .Chunk(CertificateSightings.MostAtOnce)
+        )
         {
             var told = new CertificateReport([.. some.Select(each => each.Der)]);
             waiting.UnionWith((await run.Grid.ReportCertificatesAsync(told, run.Cancellation).OrEnd()).Waiting);

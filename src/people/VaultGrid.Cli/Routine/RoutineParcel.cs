@@ -14,6 +14,9 @@ internal sealed record RoutineParcel(AuthorityBundle Bundle, IReadOnlyList<RoleC
 {
     private const string Title = "VaultGrid routine parcel\n";
 
+    /// <summary>Those of administrators that are revoked.</summary>
+    public IReadOnlyList<RoleCertificate> RevokedAdmins { get; init; } = [];
+
     /// <summary>Each key's certificates, its newest last.</summary>
     public IEnumerable<IGrouping<CertificateKey, RoleCertificate>> ByKey => Certificates.GroupBy(certificate => certificate.Key);
 
@@ -21,7 +24,15 @@ internal sealed record RoutineParcel(AuthorityBundle Bundle, IReadOnlyList<RoleC
     {
         var bundle = authorities.Bundle();
         var held = authorities.Current().SelectMany(current => new[] { current.Previous, current.Certificate }).OfType<RoleCertificate>();
-        return Title + (bundle with { Certificates = bundle.Certificates.AddRange(held.Select(certificate => certificate.Der)) }).ToPem();
+        return Title
+            + (
+                bundle with
+                {
+                    Certificates = bundle.Certificates.AddRange(
+                        held.Concat(authorities.RevokedAdmins()).Select(certificate => certificate.Der)
+                    ),
+                }
+            ).ToPem();
     }
 
     /// <summary>Ends the command unless the path is free, or has an earlier parcel.</summary>
@@ -31,7 +42,7 @@ internal sealed record RoutineParcel(AuthorityBundle Bundle, IReadOnlyList<RoleC
             : OutputFiles.Check(path);
 
     /// <summary>
-    /// Reads a parcel and verifies all of it under Roots that are pinned. Certificates that were revoked since are left out.
+    /// Reads a parcel and verifies all of it under Roots that are pinned. Revoked certificates are kept apart, or left out.
     /// </summary>
     /// <returns>The parcel, and what is known with it.</returns>
     public static (RoutineParcel Parcel, TrustedAuthorities Trusted) Read(string path, TrustedAuthorities pinned, DateTimeOffset now)
@@ -51,7 +62,8 @@ internal sealed record RoutineParcel(AuthorityBundle Bundle, IReadOnlyList<RoleC
         var bundle = file with { Certificates = [.. all.Where(each => each.Role.IsAuthority()).Select(each => each.Der)] };
         var trusted = Merge(bundle, pinned, now, clashes: []).OrEnd(path);
         var held = all.Where(each => !each.Role.IsAuthority() && IsUnrevoked(each)).Distinct().OrderBy(each => each.NotAfter);
-        return (new RoutineParcel(bundle, [.. held]), trusted);
+        var revoked = all.Where(each => each.Role == CertificateRole.Admin && !IsUnrevoked(each));
+        return (new RoutineParcel(bundle, [.. held]) { RevokedAdmins = [.. revoked] }, trusted);
 
         bool IsUnrevoked(RoleCertificate certificate)
         {

@@ -175,7 +175,7 @@ internal static class Hints
                 "documents are read as they were written: fetch the document again, never edit a document",
             RefusalCode.WalletConflict => "'vaultgrid wallet list' and 'vaultgrid wallet history ACCOUNT' show what there is",
             RefusalCode.WalletPayee =>
-                "'vaultgrid wallet book show ACCOUNT' lists who is paid; administrators approve others with 'vaultgrid wallet book add'",
+                "'vaultgrid wallet book show ACCOUNT' lists who is paid; add one with 'vaultgrid key payee add', or give --unlisted",
             RefusalCode.WalletSignature =>
                 "'vaultgrid wallet status ACCOUNT ID --out FILE' writes the transaction that waits; sign that with the account's key",
             RefusalCode.WalletLimit => "'vaultgrid wallet history ACCOUNT' shows which payments are under way",

@@ -5,7 +5,7 @@ namespace VaultGrid.Cli.Wallets;
 internal sealed class WalletStatementCommand()
     : LeafCommand(
         "statement",
-        "Write an account's payments and deposits as CSV for bookkeeping",
+        "Write an account's payments, deposits and balances as CSV for bookkeeping",
         "vaultgrid wallet statement treasury --from 2027-01-01 --through 2027-01-31 --out january.csv"
     )
 {

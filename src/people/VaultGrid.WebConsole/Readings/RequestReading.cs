@@ -31,6 +31,15 @@ internal sealed record RequestReading(
     /// <summary>In the approver: the hash of the key that is asked to sign.</summary>
     public string? SigningKey { get; init; }
 
+    /// <summary>In the approver: the hash of the key whose freeze it lifts.</summary>
+    public Hash256? LiftedKey { get; init; }
+
+    /// <summary>In the approver: the other requests for the same change, which get the same answer.</summary>
+    public IReadOnlyList<Alternative> Alternatives { get; init; } = [];
+
+    /// <summary>The permits by which approvals can have it signed, as the rules spell them.</summary>
+    public IReadOnlyList<string> Permits { get; init; } = [];
+
     /// <summary>In the approver: true where it would sign an approval of this reading.</summary>
     public bool IsApprovable { get; init; }
 
@@ -45,7 +54,11 @@ internal sealed record RequestReading(
 
         // An account's history is long, and matters only to those who still decide.
         if (filed.Value.State == "open")
+        {
             context = await context.WithWalletAsync(grid, request, cancellationToken);
+            context = await context.WithRevocationsAsync(grid, cancellationToken);
+        }
+
         var lines = RequestSummary.Of(request, document, context.NamesFor(request)).Is(out var summary, out refusal)
             ? summary
             : [new(SummaryLine.WarningLabel, refusal.Detail)];
@@ -83,6 +96,19 @@ internal sealed record RequestReading(
             brief.Details,
             brief.Approvals,
             request is SignRequest sign ? MaxFee.Of(sign, document) : []
-        );
+        )
+        {
+            Permits = context.JudgeOf(request) is { } judge
+                ?
+                [
+                    .. ApprovalProgress
+                        .PermitsOf(request, document, judge, context.Status?.Changed ?? default)
+                        .Select(permit => $"{permit}"),
+                ]
+                : [],
+        };
     }
 }
+
+/// <summary>A request that does the same as another, at another place in its key's queue.</summary>
+internal sealed record Alternative(RequestId RequestId, Hash256 Hash);

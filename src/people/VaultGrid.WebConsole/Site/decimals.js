@@ -44,5 +44,11 @@ export function rounded(text, { up = false } = {}) {
   return fromUnits(toUnits(text, places) + (up ? 1n : 0n), places);
 }
 
+/** With just two decimals, rounded as above. */
+export function inCents(text, { up = false } = {}) {
+  const cents = toUnits(text, 2) + (up && /[1-9]/.test(split(text).fraction.slice(2)) ? 1n : 0n);
+  return `${cents / 100n}.${String(cents % 100n).padStart(2, '0')}`;
+}
+
 /** With commas between thousands. */
 export const grouped = text => text.replace(/^\d+/, whole => whole.replace(/\B(?=(\d{3})+$)/g, ','));

@@ -38,6 +38,7 @@ internal static partial class Mapping
                 ? new((long)by.Nonce, by.Payment, by.RequestId)
                 : null,
             gaps: payment is { State: PaymentState.AwaitsSignature, OfferedGaps: { } offered } ? GapsOf(offered, payment.Coin) : null,
+            approvedBy: payment.Versions.Select(version => version.Approvers).FirstOrDefault(approvers => approvers is not null),
             fillsGap: payment.Order is null ? true : null,
             idIsFree: payment.FreesId ? true : null,
             rejected: payment.IsRejected ? true : null,
@@ -69,6 +70,7 @@ internal static partial class Mapping
         IReadOnlyList<PaymentTransaction> transactions,
         PaymentBlockage? blockedBy,
         PaymentGaps? gaps,
+        IReadOnlyList<string>? approvedBy,
         bool? fillsGap,
         bool? idIsFree,
         bool? rejected,

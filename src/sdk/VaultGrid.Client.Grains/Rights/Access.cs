@@ -12,6 +12,9 @@ internal sealed class Access(RightsInForce inForce, CallerRights rights, KeyRegi
 
     public CallerRights Rights => rights;
 
+    /// <summary>An administrator's keys. Grants go by names, and a deleted key's name may be another key's now.</summary>
+    public IReadOnlySet<Hash256>? OnlyKeys { get; init; }
+
     public bool SeesAll => rights.Has(Right.See, Grid);
 
     /// <summary>Whether the caller sees a cluster's nodes. Of a closed grid everybody does: whoever sets it up has to.</summary>
@@ -32,6 +35,8 @@ internal sealed class Access(RightsInForce inForce, CallerRights rights, KeyRegi
     {
         if (rights.Has(right, Grid))
             return null;
+        if (OnlyKeys?.Contains(key) is false)
+            return rights.Lacks(right, "this key");
         if (
             !(await keys.FindAsync(key, clusters, cancellationToken).ConfigureAwait(false)).Is(out var placed, out var refusal)
             && refusal.Code.IsRetriable()

@@ -4,17 +4,23 @@ using VaultGrid.Model.Certificates;
 namespace VaultGrid.Client.Grains;
 
 /// <summary>
-/// The rights that come with administering a key: to see it, to test its backup, and to have its quorum asked for its next policy. They
-/// count only in operations that are open to administrators.
+/// The rights that come with administering a key: to see it with its accounts, to test its backup, and to have its quorum asked for its
+/// next policy or for a deposit's return. They count only in operations that are open to administrators.
 /// </summary>
 internal sealed class AdminGrants(IGrainFactory grains, GrainVaultGrid grid, CertificateIdentity admin, CancellationToken cancellation)
 {
     /// <summary>Looks only at the keys that a call is about, and keeps nothing, so a change of administrators counts at once.</summary>
-    public async Task<Outcome<CallerRights>> ForAsync(Requirement needs, CallerRights limits)
+    public async Task<Outcome<(CallerRights Rights, HashSet<Hash256> Keys)>> ForAsync(Requirement needs, CallerRights limits)
     {
-        var rights = needs is Requirement.OnRequest ? Right.File | Right.Execute : Right.See;
-        if (!(await KeysAsync(needs).ConfigureAwait(false)).Is(out var keys, out var refusal))
-            return refusal.Code.IsRetriable() ? refusal : limits.Only(rights, []);
+        if (!(await KeysAsync(needs).ConfigureAwait(false)).Is(out var keys, out var refusal) && refusal.Code.IsRetriable())
+            return refusal;
+        keys ??= [];
+        return (RightsOn(keys, needs, limits), keys.Select(key => key.Hash).ToHashSet());
+    }
+
+    private static CallerRights RightsOn(List<PlacedKey> keys, Requirement needs, CallerRights limits)
+    {
+        var rights = needs is Requirement.OnRequest or Requirement.OnAccount(not Right.See, _) ? Right.File | Right.Execute : Right.See;
 
         // A backup's test, and the attestation before it, are asked of a node and name no key.
         if (needs is Requirement.OnScope(var asked, RightsScope.OfCluster holder))
@@ -25,12 +31,14 @@ internal sealed class AdminGrants(IGrainFactory grains, GrainVaultGrid grid, Cer
     private async Task<Outcome<List<PlacedKey>>> KeysAsync(Requirement needs) =>
         needs switch
         {
+            Requirement.AnyCaller => new List<PlacedKey>(),
             Requirement.OnSharedKey(_, var key) => await OneAsync(key, null).ConfigureAwait(false),
             Requirement.OnKey(_, var cluster, var key) => await OneAsync(key, cluster).ConfigureAwait(false),
             Requirement.OnRequest(_, var bytes, _) => RecentRequests.Read(bytes.Span).Is(out var document, out _)
             && document.Request is ChangePolicyRequest change
                 ? await OneAsync(change.Key, change.Cluster).ConfigureAwait(false)
                 : new List<PlacedKey>(),
+            Requirement.OnAccount(_, var account) => await OfAccountAsync(account).ConfigureAwait(false),
             Requirement.OnScope(_, RightsScope.OfKey key) => await AllAsync([key.Cluster]).ConfigureAwait(false),
             Requirement.OnScope(_, RightsScope.OfCluster(var cluster)) => await AllAsync([cluster]).ConfigureAwait(false),
             Requirement.SeeInto(var cluster) => await AllAsync([cluster]).ConfigureAwait(false),
@@ -47,6 +55,15 @@ internal sealed class AdminGrants(IGrainFactory grains, GrainVaultGrid grid, Cer
             return shared.Then<List<PlacedKey>>(status => Own([status], []));
         var held = await new GrainDoors(grains).FindKeyAsync(holder, key, cancellation).ConfigureAwait(false);
         return held.Then<List<PlacedKey>>(status => Own([], [status]));
+    }
+
+    private async Task<Outcome<List<PlacedKey>>> OfAccountAsync(string name)
+    {
+        if (!(await grid.Wallet.GetAccountAsync(name, cancellation).ConfigureAwait(false)).Is(out var account, out var refusal))
+            return refusal;
+        return account is { Key: { } key, Clusters: [var cluster, ..] }
+            ? await OneAsync(key, cluster).ConfigureAwait(false)
+            : new List<PlacedKey>();
     }
 
     // A cluster that is down must not hide the keys of the others.

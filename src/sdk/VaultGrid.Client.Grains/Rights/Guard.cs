@@ -66,9 +66,23 @@ internal sealed class Guard(
                 return unnamed;
         }
 
-        if (caller.Role == CertificateRole.Admin && AdminRules.Decides(operation))
-            return await new AdminRules(_grid, caller, cancellationToken).SendAsync(operation, arguments).ConfigureAwait(false);
+        if (caller.Role != CertificateRole.Admin)
+            return await SendByRightsAsync(operation, arguments, rule, cancellationToken).ConfigureAwait(false);
+        return await new AdminRules(_grid, caller, cancellationToken)
+            .SendAsync(operation, arguments, () => SendByRightsAsync(operation, arguments, rule, cancellationToken))
+            .ConfigureAwait(false);
+    }
 
+    private async Task<Outcome<TAnswer>> SendByRightsAsync<TArguments, TAnswer>(
+        Operation<TArguments, TAnswer> operation,
+        TArguments arguments,
+        OperationRule<TArguments, TAnswer>? rule,
+        CancellationToken cancellationToken
+    )
+        where TArguments : notnull
+        where TAnswer : notnull
+    {
+        var needs = operation.Needs(arguments);
         if (needs is Requirement.Public)
             return await operation.Call(_grid, arguments, cancellationToken).ConfigureAwait(false);
 
@@ -126,7 +140,7 @@ internal sealed class Guard(
         if (caller.Role != CertificateRole.Admin || !granted.Is(out var access, out _))
             return granted;
         var own = await new AdminGrants(grains, _grid, caller, cancellationToken).ForAsync(needs, access.Rights).ConfigureAwait(false);
-        return own.Then<Access>(rights => new Access(access.InForce, rights, keys, name));
+        return own.Then<Access>(its => new Access(access.InForce, its.Rights, keys, name) { OnlyKeys = its.Keys });
     }
 
     private CallerRights RightsUnder(RightsInForce inForce) =>

@@ -52,11 +52,12 @@ internal sealed class KeyRegister(IGrainFactory grains, TimeProvider time)
 }
 
 /// <summary>A key's name and the clusters that hold it.</summary>
-internal sealed record PlacedKey(KeyId Name, IReadOnlyList<ClusterId> Clusters)
+internal sealed record PlacedKey(Hash256 Hash, KeyId Name, IReadOnlyList<ClusterId> Clusters)
 {
-    public static PlacedKey Of(KeyStatus key) => new(key.KeyId, key.Threshold?.Clusters ?? [key.Cluster]);
+    public static PlacedKey Of(KeyStatus key) => new(key.Key, key.KeyId, key.Threshold?.Clusters ?? [key.Cluster]);
 
-    public static PlacedKey Of(SharedKeyStatus key) => new(key.KeyId, [.. key.Holders.Select(holder => holder.Node.Cluster).Distinct()]);
+    public static PlacedKey Of(SharedKeyStatus key) =>
+        new(key.Key, key.KeyId, [.. key.Holders.Select(holder => holder.Node.Cluster).Distinct()]);
 
     /// <summary>A right in one of its clusters is a right on the key.</summary>
     public bool Allows(CallerRights rights, Right right) =>

@@ -78,6 +78,8 @@ namespace VaultGrid.Client.Json;
 [JsonSerializable(typeof(WatchStatus))]
 [JsonSerializable(typeof(Page<DepositAddress>), TypeInfoPropertyName = "DepositAddressPage")]
 [JsonSerializable(typeof(Page<DepositStatus>), TypeInfoPropertyName = "DepositPage")]
+[JsonSerializable(typeof(Page<PricePeriod>), TypeInfoPropertyName = "PricePage")]
+[JsonSerializable(typeof(Page<RevokedAdmin>), TypeInfoPropertyName = "RevokedAdminPage")]
 [JsonSerializable(typeof(Page<ReconciliationStatus>), TypeInfoPropertyName = "ReconciliationPage")]
 [JsonSerializable(typeof(Page<StrangerStatus>), TypeInfoPropertyName = "StrangerPage")]
 [JsonSerializable(typeof(Adoption))]

@@ -13,26 +13,28 @@ public static class RoutineChanges
     /// <param name="address">The whole address.</param>
     /// <param name="name">What orders and approvers call it. A payee with a name is in the address book too.</param>
     /// <param name="list">A list that rules use; null for the address book.</param>
-    public static Outcome<KeyPolicy> AddPayee(KeyPolicy inForce, string address, string? name, string? list)
-    {
-        if (!RulesOf(inForce, list).Is(out var rules, out var refusal))
-            return refusal;
-        if (!NamedAddress.Understand($"{list ?? ListedPayee.Book} {PastedText.Trim(address)}").Is(out var entry, out refusal))
-            return refusal;
+    public static Outcome<KeyPolicy> AddPayee(KeyPolicy inForce, string address, string? name, string? list) =>
+        AddPayees(inForce, [new NewPayee(address, name, list)]);
 
-        // An address of a test network may be listed in another spelling.
-        entry = entry with { Address = rules.Addresses.FirstOrDefault(entry.HasAddressOf, entry).Address };
-        List<NamedAddress> added = [entry];
-        if (name is not null)
+    /// <summary>Adds several payees in one change. Those that are listed already are passed over, unless all are.</summary>
+    public static Outcome<KeyPolicy> AddPayees(KeyPolicy inForce, IReadOnlyList<NewPayee> payees)
+    {
+        ArgumentNullException.ThrowIfNull(payees);
+        if (!RulesOf(inForce, list: null).Is(out var rules, out var refusal))
+            return refusal;
+        var listed = rules.Addresses.ToList();
+        foreach (var payee in payees)
         {
-            if (!Named(entry, name, rules).Is(out var named, out refusal))
-                return refusal;
-            added.AddRange(named, entry with { List = ListedPayee.Book });
+            if (!RulesOf(inForce, payee.List).Then(_ => EntriesOf(payee, listed, rules)).Is(out var entries, out refusal))
+                return payee.Source is null ? refusal : refusal with { Detail = $"{payee.Source}: {refusal.Detail}" };
+            listed.AddRange(entries.Where(entry => !listed.Contains(entry)).Distinct().ToList());
         }
 
-        return added.TrueForAll(rules.Addresses.Contains)
-            ? Unfit($"the list '{entry.List}' has {entry.Address} already")
-            : Next(inForce, rules.Addresses.Union(added), rules.Prices);
+        if (listed.Count > rules.Addresses.Length)
+            return Next(inForce, listed, rules.Prices);
+        return payees is [var only]
+            ? Unfit($"the list '{only.List ?? ListedPayee.Book}' has {PastedText.Trim(only.Address)} already")
+            : Unfit($"'{inForce.KeyId}' has all these payees already");
     }
 
     /// <summary>Takes a payee out of a list.</summary>
@@ -47,12 +49,7 @@ public static class RoutineChanges
         var left = rules.Addresses.RemoveAll(named => meant.Exists(named.HasAddressOf) && IsToLeave(named.List));
         if (left.Length == rules.Addresses.Length)
             return Unfit($"'{inForce.KeyId}' has no such payee; a forbidden address leaves its list only if you name that list");
-
-        // Rules can't name an empty list, and without a book the wallet pays anybody.
-        var emptied = rules.Addresses.Select(named => named.List).Except(left.Select(named => named.List));
-        return emptied.FirstOrDefault(one => !IsName(one, rules)) is { } needed
-            ? Unfit($"this is the last address of the list '{needed}': add another first, or change the rules with 'vaultgrid key policy'")
-            : Next(inForce, left, rules.Prices);
+        return CheckNoListEmptied(rules, left) ?? Next(inForce, left, rules.Prices);
 
         bool IsToLeave(string other) => list is null ? !rules.Rules.Any(rule => rule.Forbids && rule.Names(other)) : other == list;
     }
@@ -69,6 +66,39 @@ public static class RoutineChanges
             : Next(inForce, rules.Addresses, prices.Concat(others));
     }
 
+    /// <summary>Does to a policy what was written for another one of the same key.</summary>
+    public static Outcome<KeyPolicy> Repeat(KeyPolicy inForce, PolicyEdit edit)
+    {
+        ArgumentNullException.ThrowIfNull(inForce);
+        ArgumentNullException.ThrowIfNull(edit);
+        if (edit.IsIn(inForce))
+            return Unfit($"'{inForce.KeyId}' has this change already");
+        var changed = inForce.WithOwnPasskeys(inForce.OwnPasskeys.Except(edit.Withdrawn).Union(edit.Enrolled)) with
+        {
+            Lifts = edit.Lifted.Aggregate(inForce.Lifts, (lifts, mark) => lifts.Lifting(mark.Client, mark.Round)),
+        };
+        return edit is { Added: [], Removed: [], Prices: [] }
+            ? changed.Following(inForce, edit.KeepsRequests)
+            : RulesOf(inForce, list: null)
+                .Then(rules => Repeat(rules, edit))
+                .Then(rules => (changed with { Rules = rules }).Following(inForce, edit.KeepsRequests));
+    }
+
+    private static Outcome<PolicyRules> Repeat(PolicyRules rules, PolicyEdit edit)
+    {
+        var listed = rules.Addresses.Except(edit.Removed).Union(edit.Added).ToList();
+        if (edit.Added.FirstOrDefault(named => IsName(named.List, rules) && IsTaken(named, listed)) is { } taken)
+            return NameTaken(taken.List);
+        return CheckNoListEmptied(rules, listed) ?? rules.With(listed, edit.Prices.UnionBy(rules.Prices, price => price.Symbol));
+    }
+
+    // Rules can't name an empty list, and without a book the wallet pays anybody.
+    private static Refusal? CheckNoListEmptied(PolicyRules rules, IEnumerable<NamedAddress> left) =>
+        rules.Addresses.Select(named => named.List).Except(left.Select(named => named.List)).FirstOrDefault(one => !IsName(one, rules))
+            is { } needed
+            ? Unfit($"this is the last address of the list '{needed}': add another first, or change the rules with 'vaultgrid key policy'")
+            : null;
+
     private static Outcome<PolicyRules> RulesOf(KeyPolicy inForce, string? list)
     {
         ArgumentNullException.ThrowIfNull(inForce);
@@ -77,15 +107,31 @@ public static class RoutineChanges
         return list is not null && IsName(list, rules) ? Unfit($"no rule of '{inForce.KeyId}' names such a list") : rules;
     }
 
-    // One name may have an address in each family of chains.
-    private static Outcome<NamedAddress> Named(NamedAddress entry, string name, PolicyRules rules)
+    private static Outcome<NamedAddress[]> EntriesOf(NewPayee payee, List<NamedAddress> listed, PolicyRules rules)
     {
+        if (
+            !NamedAddress
+                .Understand($"{payee.List ?? ListedPayee.Book} {PastedText.Trim(payee.Address)}")
+                .Is(out var entry, out var refusal)
+        )
+            return refusal;
+
+        // An address of a test network may be listed in another spelling.
+        entry = entry with { Address = listed.FirstOrDefault(entry.HasAddressOf, entry).Address };
+        if (payee.Name is not { } name)
+            return new[] { entry };
         if (!NamedAddress.TryParse($"{name} {entry.Address}", out var named))
             return Unfit("a payee's name is a lower-case letter, then up to 23 letters, digits and hyphens");
-        if (!IsName(name, rules) || rules.Addresses.Any(other => other.List == name && other != named && other.HasFamilyOf(named)))
-            return Unfit($"'{name}' is the name of another payee, or of a list that rules use");
-        return named;
+        return !IsName(name, rules) || IsTaken(named, listed)
+            ? NameTaken(name)
+            : new[] { entry, named, entry with { List = ListedPayee.Book } };
     }
+
+    // One name may have an address in each family of chains.
+    private static bool IsTaken(NamedAddress named, List<NamedAddress> listed) =>
+        listed.Exists(other => other.List == named.List && other != named && other.HasFamilyOf(named));
+
+    private static Refusal NameTaken(string name) => Unfit($"'{name}' is the name of another payee, or of a list that rules use");
 
     private static List<NamedAddress> Meant(string payee, PolicyRules rules) =>
         NamedAddress.Understand($"{ListedPayee.Book} {payee}").Is(out var address, out _)
@@ -98,4 +144,14 @@ public static class RoutineChanges
         inForce.Rules!.With(addresses, prices).Then(rules => (inForce with { Rules = rules }).Following(inForce, keepsRequests: true));
 
     private static Refusal Unfit(string why) => new(RefusalCode.PolicyMalformed, why);
+}
+
+/// <summary>A payee that is to be added.</summary>
+/// <param name="Address">The whole address.</param>
+/// <param name="Name">What orders and approvers call it. A payee with a name is in the address book too.</param>
+/// <param name="List">A list that rules use; null for the address book.</param>
+public sealed record NewPayee(string Address, string? Name = null, string? List = null)
+{
+    /// <summary>Where it was read, such as <c>line 3</c>. A refusal begins with that.</summary>
+    public string? Source { get; init; }
 }

@@ -62,7 +62,7 @@ public sealed record RequestStatus
     /// </summary>
     public IReadOnlyList<string>? Warnings { get; init; }
 
-    /// <summary>The key, where it asked for one and is done.</summary>
+    /// <summary>The key that is to sign or to get another policy, or that it has made.</summary>
     public Hash256? Key { get; init; }
 
     /// <summary>Why the last attempt was refused, if it was.</summary>
@@ -102,7 +102,7 @@ public sealed record RequestStatus
     /// The documents in force that it names, such as its policy, where an administrator asks with their own certificate. Each counts only
     /// if the request has its hash.
     /// </summary>
-    /// <remarks>Whoever sees the key gets the policy of an open signing request here, once that is replaced.</remarks>
+    /// <remarks>Whoever sees the key gets the policy of an open signing request or of a change here, unless that is in force.</remarks>
     public IReadOnlyList<ReadOnlyMemory<byte>>? InForce { get; init; }
 
     /// <summary>
@@ -189,4 +189,7 @@ public sealed record RequestQuery : PageQuery
     /// Follow <c>Next</c> past empty pages.
     /// </summary>
     public string? Awaits { get; init; }
+
+    /// <summary>A key's hash: only the last 256 changes of its policy. <see cref="State"/> and <see cref="Awaits"/> narrow them.</summary>
+    public Hash256? Changes { get; init; }
 }

@@ -10,7 +10,7 @@ internal static class ContextQueries
         var found = new List<ReadOnlyMemory<byte>>();
         if (KeyOf(request) is { } key && await KeyPolicyAsync(grid, request, key, cancellationToken).ConfigureAwait(false) is { } policy)
             found.Add(policy);
-        if (found is [var newest] && KeyPolicy.Parse(newest.Span).Is(out var later, out _) && later.Keeps(request))
+        if (found is [var newest] && KeyPolicy.Parse(newest.Span).Is(out var later, out _) && IsUnderAnother(request, later))
             found.AddRange(await FormerAsync(grid, request, cancellationToken).ConfigureAwait(false));
         if (await CreationRecordAsync(grid, request, cancellationToken).ConfigureAwait(false) is { } record)
             found.Add(record);
@@ -38,7 +38,7 @@ internal static class ContextQueries
         return found;
     }
 
-    /// <summary>What comes with an open request whose policy is replaced.</summary>
+    /// <summary>What comes with a request whose policy is not the one in force.</summary>
     public static async Task<IEnumerable<ReadOnlyMemory<byte>>> FormerAsync(
         IVaultGrid grid,
         Request request,
@@ -78,6 +78,9 @@ internal static class ContextQueries
 
         return new PaidPayees(paid, IsComplete: false);
     }
+
+    private static bool IsUnderAnother(Request request, KeyPolicy inForce) =>
+        request is ChangePolicyRequest ? !inForce.Governs(request) : inForce.Keeps(request);
 
     // Requests about shares name their key by the hash of this record alone.
     private static async Task<ReadOnlyMemory<byte>?> CreationRecordAsync(

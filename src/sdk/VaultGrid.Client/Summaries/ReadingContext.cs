@@ -24,6 +24,9 @@ public sealed record ReadingContext
     /// <summary>Whom that account has paid; null where the grid didn't tell.</summary>
     public PaidPayees? Paid { get; init; }
 
+    /// <summary>The hashes of the administrators' keys that are revoked.</summary>
+    public IReadOnlyList<Hash256> RevokedKeys { get; init; } = [];
+
     /// <summary>Asks a grid for the documents that a request names. What the caller may not see is left out.</summary>
     public static async Task<ReadingContext> AskAsync(IVaultGrid grid, Request request, CancellationToken cancellationToken)
     {
@@ -45,6 +48,14 @@ public sealed record ReadingContext
             Account = account,
             Paid = await ContextQueries.PaidAsync(grid, account.Name, sign.Id, cancellationToken).ConfigureAwait(false),
         };
+    }
+
+    /// <summary>The same with <see cref="RevokedKeys"/>, where the grid tells them.</summary>
+    public async Task<ReadingContext> WithRevocationsAsync(IVaultGrid grid, CancellationToken cancellationToken)
+    {
+        ArgumentNullException.ThrowIfNull(grid);
+        var told = await grid.ListRevokedAdminsAsync(cancellationToken).ConfigureAwait(false);
+        return told.Is(out var page, out _) ? this with { RevokedKeys = [.. page.Items.Select(admin => admin.Key)] } : this;
     }
 
     /// <summary>The policy under which a request is approved; null where it isn't at hand.</summary>

@@ -86,7 +86,7 @@ public sealed record RequestBrief(
         {
             facts.Add(new SummaryLine("open requests", Differences.OpenRequests(next)));
             if (context.Status?.State == "open" && context.HasOvertaken(next))
-                warnings.Insert(0, $"another change came first, {GridsWord}, so this one can't take effect: make it anew");
+                warnings.Insert(0, $"another change came first, {GridsWord}, so this one can't take effect: ask for it again");
         }
 
         var judge = context.JudgeOf(request);
@@ -102,15 +102,24 @@ public sealed record RequestBrief(
         facts.AddRange(SiteSummary.Administrators(request, context));
         if (context.Status is { } status)
             facts.Add(new SummaryLine("asked by", $"{NamedAdmin.Short(status.Caller)}, {GridsWord}"));
+        var progress =
+            judge is null || context.Status is null || request.Policies is not null
+                ? null
+                : ProgressOf(request, document, judge, context.Status);
+        if (progress is not null && new PolicyApprovers(judge!, context.RevokedKeys) is { Revoked: not [] } approvers)
+        {
+            progress = progress with { Waiting = [.. progress.Waiting.Except(approvers.Revoked)] };
+            if (progress.Waiting.Count < progress.Missing)
+                warnings.Add($"too few can still approve it, {GridsWord}: {approvers.Problem}");
+        }
+
         return new RequestBrief(
             RequestHeadline.Of(request, document, policy, keyPolicy, birth),
             [.. facts.OrderBy(rank)],
             change?.Differences ?? [],
             [.. warnings.OrderByDescending(RuleReview.IsLoophole)],
             [.. rest.Where(folds)],
-            judge is null || context.Status is null || request.Policies is not null
-                ? null
-                : ProgressOf(request, document, judge, context.Status)
+            progress
         );
     }
 

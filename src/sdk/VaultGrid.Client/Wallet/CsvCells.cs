@@ -6,10 +6,17 @@ internal static class CsvCells
     // Amounts, addresses and hashes stand as they are, unless a grid answers something else in their place.
     public static string? Word(string? word) => word is null || word.All(c => char.IsAsciiLetterOrDigit(c) || c == '.') ? word : Text(word);
 
-    // Spreadsheets make formulas, numbers and dates of what doesn't begin with a letter, quoted or not; some also begin a new cell at a
-    // semicolon.
+    // Only digits follow a minus here, which a spreadsheet would else take for a formula.
+    public static string? Number(string? number) => number is null || ExactAmount.IsDecimal(number) ? number : Word(number);
+
+    // Spreadsheets run a formula whether it is quoted or not, and some begin a new cell at a semicolon.
     public static string? Text(string? text) =>
         text is null ? null : $"\"{string.Join(';', text.Split(';').Select(Marked)).Replace("\"", "\"\"", StringComparison.Ordinal)}\"";
 
-    private static string Marked(string text) => text.TrimStart(' ') is [var first, ..] && !char.IsLetter(first) ? "'" + text : text;
+    // East Asian spreadsheets take the full-width signs too, and a quote could hide one after a semicolon.
+    private static string Marked(string text) =>
+        text.TrimStart(' ') is [var first, ..]
+        && ("=+-@＝＋－＠\"".Contains(first, StringComparison.Ordinal) || char.IsWhiteSpace(first) || char.IsControl(first))
+            ? "'" + text
+            : text;
 }

@@ -97,6 +97,9 @@ public sealed record PaymentStatus
     /// <summary>Who ordered it.</summary>
     public required string Caller { get; init; }
 
+    /// <summary>The administrators whose approvals had it signed. Left out for an own call, and for what 0.5.0 or earlier signed.</summary>
+    public IReadOnlyList<string>? ApprovedBy { get; init; }
+
     /// <summary>When it was ordered.</summary>
     public required DateTimeOffset Ordered { get; init; }
 
@@ -123,7 +126,7 @@ public sealed record PaymentStatus
 
     /// <summary>For a preview: the refusal that a short total would give the payment now; null if no total is short.</summary>
     public Refusal? ExpectedRefusal() =>
-        LimitAdvice.Restate("the key's rules do not permit this now", Reason ?? ErrorMessageParser.ParseExceededLimit(Detail));
+        LimitAdvice.Restate("the key's rules do not permit this", Reason ?? ErrorMessageParser.ParseExceededLimit(Detail));
 }
 
 /// <summary>Tokens that left the account or came to it, by their contract's events.</summary>

@@ -36,7 +36,7 @@ public sealed class VerdictAuthorityTests
     [InlineData(false, false, DepositMeasure.Freeze, "")]
     [InlineData(true, true, DepositMeasure.None, "admin-1 admin-2 carol screen")]
     [InlineData(true, false, DepositMeasure.None, "carol screen")]
-    [InlineData(true, false, DepositMeasure.Block, "carol")]
+    [InlineData(true, false, DepositMeasure.Block, "admin-1 admin-2 carol")]
     [InlineData(true, false, DepositMeasure.Freeze, "carol")]
     [InlineData(true, true, DepositMeasure.Freeze, "")]
     public void Each_verdict_is_taken_only_from_those_who_may_give_it(bool isDeposit, bool clears, DepositMeasure measure, string allowed)

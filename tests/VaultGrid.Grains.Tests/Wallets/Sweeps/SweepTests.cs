@@ -177,7 +177,7 @@ public sealed partial class SweepTests(SweepSite site) : IClassFixture<SweepSite
 
         Assert.Contains("a minute", paused.Detail, StringComparison.Ordinal);
         Assert.Null(paused.Transfer);
-        Assert.Contains("do not permit this now", again.Detail, StringComparison.Ordinal);
+        Assert.Contains("do not permit this", again.Detail, StringComparison.Ordinal);
         Assert.Equal((first.Id, "1"), (again.Id, await account.BalanceAsync(address)));
     }
 

@@ -5,13 +5,15 @@ using VaultGrid.Client.Operations;
 
 namespace VaultGrid.Agent.Wallets;
 
-/// <summary>Serves operations at the routes that a relay has for them.</summary>
-internal sealed class RestRoutes(IEnumerable<IOperation> operations, IOperationTransport transport)
+/// <summary>Serves operations at the routes that a relay has for them, and statements, which a relay leaves to its clients.</summary>
+internal sealed class RestRoutes(IEnumerable<IOperation> operations, IOperationTransport transport, IWallet wallet)
 {
     private static readonly Refusal Unknown = new(
         RefusalCode.ResourceUnknown,
         "the agent has no such resource for this method: it serves the relay's /v1/wallet, /v1/events, /v1/webhooks and /v1/rights"
     );
+
+    private static readonly TemplateMatcher Statement = new(TemplateParser.Parse("/v1/wallet/accounts/{account}/statement"), []);
 
     private readonly ILookup<string, (TemplateMatcher Path, IOperation Operation)> _byMethod = operations.ToLookup(
         operation => operation.Route.Method.Method,
@@ -33,6 +35,11 @@ internal sealed class RestRoutes(IEnumerable<IOperation> operations, IOperationT
                 return await operation.AcceptAsync(new RestCall(request, values, body, transport));
         }
 
-        return RestAnswer.Refusing(Unknown);
+        var named = new RouteValueDictionary();
+        if (!HttpMethods.IsGet(request.Method) || !Statement.TryMatch(request.Path, named))
+            return RestAnswer.Refusing(Unknown);
+        var (account, aborted) = ((string)named["account"]!, request.HttpContext.RequestAborted);
+        var asked = await StatementDownload.AskAsync(wallet, account, request.Query["from"], request.Query["through"], aborted);
+        return asked.Is(out var statement, out var refusal) ? RestAnswer.OfCsv(statement) : RestAnswer.Refusing(refusal);
     }
 }

@@ -34,7 +34,7 @@ public static class WalletFrontEnd
 
         var ownCalls = new OwnCalls(grid, identity, verifier, chain?.Node is null ? null : OpenGuard(host, core, chain));
         var verifying = new VerifyingTransport(new GridTransport(grid), grid, verifier, identity, (_, _) => { });
-        var routes = new RestRoutes(OperationTable.All.Where(IsServed), new WalletTransport(verifying, ownCalls, core.Log));
+        var routes = new RestRoutes(OperationTable.All.Where(IsServed), new WalletTransport(verifying, ownCalls, core.Log), grid.Wallet);
         host.ServeHttp(new HttpFrontEnd("wallet", address, routes.AnswerAsync) { TakesGet = true });
         foreach (var (account, order) in sweeps)
             host.Run(new SweepLoop(ownCalls, account, order, core.Time, core.Log).RunAsync);

@@ -46,7 +46,7 @@ public enum ReasonKind
     Frozen,
 
     /// <summary>
-    /// The key's rules don't permit this now. A caller who may not see the key also gets this for an exhausted spending limit.
+    /// The key's rules don't permit this. A caller who may not see the key also gets this for an exhausted spending limit.
     /// </summary>
     NotPermitted,
 

@@ -195,7 +195,17 @@ public sealed class PolicyRules
 
     /// <summary>The same rules with other lists and prices.</summary>
     public Outcome<PolicyRules> With(IEnumerable<NamedAddress> addresses, IEnumerable<PolicyPrice> prices) =>
-        CreateWithPrices(Rules, Tokens, addresses, Groups, Descriptors, prices)
+        With(addresses, Groups, prices);
+
+    /// <summary>The same rules with other groups.</summary>
+    public Outcome<PolicyRules> WithGroups(IEnumerable<ApproverGroup> groups) => With(Addresses, groups, Prices);
+
+    private Outcome<PolicyRules> With(
+        IEnumerable<NamedAddress> addresses,
+        IEnumerable<ApproverGroup> groups,
+        IEnumerable<PolicyPrice> prices
+    ) =>
+        CreateWithPrices(Rules, Tokens, addresses, groups, Descriptors, prices)
             .Then(all => all.WithDepositScreener(DepositScreener))
             .Then(all => all.WithScreenedSweeps(ScreensSweeps).WithReviewers(Reviewers))
             .Then(all => all.WithBlockedBelow(BlockedBelow));

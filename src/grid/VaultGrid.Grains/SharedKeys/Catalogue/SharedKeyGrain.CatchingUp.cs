@@ -144,7 +144,7 @@ internal sealed partial class SharedKeyGrain
             return;
 
         if (first.Policy != key.PolicyHash)
-            await GrainFactory.KeepFormerPolicyAsync(key.PolicyDocument);
+            await GrainFactory.KeepReplacedPolicyAsync(key.Birth.Hash(), key.PolicyDocument);
         await kept.WriteAsync(state => state.WithEvidence(told.Evidence, first.PolicyNumber), cancellationToken);
         _hasOwnEvidence = desk.Sites.IsLocal(told.Node);
     }

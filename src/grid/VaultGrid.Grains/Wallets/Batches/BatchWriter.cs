@@ -116,7 +116,7 @@ internal sealed class BatchWriter(
         if (transfer.Amount is { IsZero: true })
             return new Refusal(RefusalCode.InputMalformed, "its amount is 0: leave it out");
         if (terms.Book.Exists && payee.Lists.IsEmpty && payee.Address != state.Account.Address && !order.Unlisted)
-            return new Refusal(RefusalCode.WalletPayee, $"{payee.Address} is not in the address book");
+            return WalletRefusals.Unlisted([$"{payee.Address} is not in the address book"]);
         return new PayoutLine(order, transfer with { Caller = order.Caller }, payee.Name);
     }
 

@@ -9,5 +9,9 @@ internal static class WalletRefusals
         new(RefusalCode.ResourceUnknown, $"the account '{account}' has no payment '{id}'");
 
     /// <summary>In the enclaves' words, for what the silo refuses before they are asked.</summary>
-    public static Refusal NotPermitted(KeyId key) => new(RefusalCode.PolicyRules, $"the rules of '{key}' do not permit this now");
+    public static Refusal NotPermitted(KeyId key) => new(RefusalCode.PolicyRules, $"the rules of '{key}' do not permit this");
+
+    /// <summary>The doubts begin with the payee whom the address book lacks.</summary>
+    public static Refusal Unlisted(IEnumerable<string> doubts) =>
+        new(RefusalCode.WalletPayee, $"{string.Join("; ", doubts)}; to pay it all the same, order it with 'unlisted'");
 }

@@ -100,7 +100,7 @@ internal sealed class VerdictIntake(
         if (!authorities.Certificates.Parse(verdict.Certificate.Span).Is(out var signer, out var refusal))
             return refusal;
 
-        var role = VerdictAuthority.IsRelease(found, verdict, signer) ? CertificateRole.Admin : CertificateRole.Client;
+        var role = VerdictAuthority.IsOfAdmin(found, verdict, signer) ? CertificateRole.Admin : CertificateRole.Client;
         return ChainVerifier
             .Verify(signer, role, trusted, now.NotBefore(trusted.HighestSignedTime))
             .Then(_ => VerdictAuthority.Check(found, verdict, signer, policy));

@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using VaultGrid.Cli.Keys;
 using VaultGrid.Model.Certificates;
 
@@ -13,27 +12,19 @@ internal sealed class EnrolmentRoutes(string origin, IReadOnlyList<RoleCertifica
         routes.PostOpen("/console/api/phone/enrol", EnrolAsync);
     }
 
-    private async Task<JsonNode> ReadAsync(ApproverCall call)
+    private async Task<InvitedPhone> ReadAsync(ApproverCall call)
     {
         var (_, identity, key) = await OpenAsync(call);
-        return new JsonObject
-        {
-            ["identity"] = identity,
-            ["name"] = key.Policy.Named(identity).ToString(),
-            ["key"] = key.Policy.KeyId.ToString(),
-        };
+        return new InvitedPhone(identity, key.Policy.Named(identity).ToString(), key.Policy.KeyId.ToString());
     }
 
-    private async Task<JsonNode> EnrolAsync(ApproverCall call)
+    private async Task<PhoneEnrolment> EnrolAsync(ApproverCall call)
     {
         var (request, identity, key) = await OpenAsync(call);
         var passkey = new OwnPasskey(identity, origin, CertificateKey.Parse(call.Bytes("publicKey")).OrEnd());
-        var next = key.Policy.WithOwnPasskeys([.. key.Policy.OwnPasskeys, passkey]).Following(key.Policy, keepsRequests: true).OrEnd();
-
-        var filed = await Proposals.ChangePolicyAsync(call.Run, key, next, $"a phone for {NamedAdmin.Short(identity)}", request);
+        var filed = await call.ProposeAsync(key, KeyActions.EnrolPhone(passkey), $"a phone for {NamedAdmin.Short(identity)}", request);
         call.Run.Screen.Progress($"{identity} asks for the passkey {passkey.Code} in request {request}");
-        filed["code"] = passkey.Code;
-        return filed;
+        return new PhoneEnrolment(filed.RequestId, filed.Hash, passkey.Code);
     }
 
     // The signature comes first, so that strangers cause no call to the grid.

@@ -1,6 +1,5 @@
 using System.Net;
 using System.Net.Security;
-using System.Text.Json.Nodes;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
@@ -37,7 +36,7 @@ internal sealed class PhoneDoor(Invocation run, string origin, IReadOnlyList<Rol
 
     public void Map(ApproverRoutes routes)
     {
-        routes.PostOpen("/console/api/phone/challenge", _ => Task.FromResult<JsonNode>(Hex.Encode(_gate.NewChallenge())));
+        routes.PostOpen("/console/api/phone/challenge", _ => Task.FromResult(Hex.Encode(_gate.NewChallenge())));
         routes.PostOpen("/console/api/phone/sign-in", SignInAsync);
         new EnrolmentRoutes(origin, people).Map(routes);
     }
@@ -59,15 +58,10 @@ internal sealed class PhoneDoor(Invocation run, string origin, IReadOnlyList<Rol
             }
         );
 
-    private async Task<JsonNode> SignInAsync(ApproverCall call)
+    private async Task<PhoneSignIn> SignInAsync(ApproverCall call)
     {
         var (token, passkey) = await _gate.SignInAsync(call.Bytes("challenge"), call.Bytes("assertion"));
         call.Run.Screen.Progress($"{passkey.Identity} signed in with the passkey {passkey.Code}");
-        return new JsonObject
-        {
-            ["token"] = token,
-            ["identity"] = passkey.Identity,
-            ["publicKey"] = Hex.Encode(passkey.Key.Spki.Span),
-        };
+        return new PhoneSignIn(token, passkey.Identity, passkey.Key.Spki);
     }
 }

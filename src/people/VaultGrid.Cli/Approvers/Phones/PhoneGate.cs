@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Text.Json.Nodes;
 using Microsoft.AspNetCore.Http;
 using VaultGrid.Model.Certificates;
 
@@ -34,7 +33,10 @@ internal sealed class PhoneGate(PhoneRoster roster, TimeProvider time)
             || _sessions.Find(token) is not { } passkey
             || await roster.FindAsync(one => one.Passkey == passkey) is not { } phone
         )
-            throw Ask(StatusCodes.Status401Unauthorized, "sign-in", "load this page again, and sign in with your passkey", []);
+            throw new ApproverAnswerException(
+                StatusCodes.Status401Unauthorized,
+                Need("sign-in", "load this page again, and sign in with your passkey")
+            );
         http.Features.Set(new Admitted(passkey, TimeOf(http.Request)));
         return phone.Person;
     }
@@ -53,8 +55,12 @@ internal sealed class PhoneGate(PhoneRoster roster, TimeProvider time)
         var admitted = http.Features.Get<Admitted>()!;
         if (!Hex.TryDecode(http.Request.Headers[AssertionHeader], out var assertion))
         {
-            var asked = new JsonObject { ["challenge"] = Hex.Encode(statement), ["time"] = admitted.Time.ToUnixTimeSeconds() };
-            throw Ask(StatusCodes.Status428PreconditionRequired, "touch", "this takes a touch of your passkey", asked);
+            var asked = Need("touch", "this takes a touch of your passkey") with
+            {
+                Challenge = Hex.Encode(statement),
+                Time = admitted.Time.ToUnixTimeSeconds(),
+            };
+            throw new ApproverAnswerException(StatusCodes.Status428PreconditionRequired, asked);
         }
 
         return admitted.Passkey.Verifies(statement, assertion)
@@ -65,13 +71,7 @@ internal sealed class PhoneGate(PhoneRoster roster, TimeProvider time)
     private static CommandEndedException Refused(RefusalCode code, string detail) =>
         CommandEndedException.Refused(new Refusal(code, detail));
 
-    private static ApproverAnswerException Ask(int status, string need, string detail, JsonObject answer)
-    {
-        answer["code"] = RefusalCode.CallerUnauthenticated.Name();
-        answer["detail"] = detail;
-        answer["needs"] = need;
-        return new ApproverAnswerException(status, answer);
-    }
+    private static PageProblem Need(string need, string detail) => new(RefusalCode.CallerUnauthenticated.Name(), detail, need);
 
     // The second call must build the statement of the first, but may not choose its date.
     private DateTimeOffset TimeOf(HttpRequest request)

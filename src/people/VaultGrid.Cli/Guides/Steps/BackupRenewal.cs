@@ -10,10 +10,10 @@ using VaultGrid.Model.Certificates;
 namespace VaultGrid.Cli.Guides.Steps;
 
 /// <summary>
-/// Backs up anew the shared keys whose backups the new nodes have outdated. One that takes more than the guide's people and files is left
-/// to the operator: the old backup still restores, so that doesn't hold the guide up.
+/// Backs up anew the shared keys whose backups a guide's newcomers have outdated. One that takes more than the guide's people and files is
+/// left to the operator: the old backup still restores, so that doesn't hold the guide up.
 /// </summary>
-internal sealed class BackupRenewal(Turn turn, NewNodes nodes)
+internal sealed class BackupRenewal(Turn turn, INewcomers newcomers)
 {
     private const string Recipient = "recipient.pem";
 
@@ -35,7 +35,7 @@ internal sealed class BackupRenewal(Turn turn, NewNodes nodes)
         {
             if (!(await PresentHolders.VerifiedAsync(turn.Run, old.Version.Key)).Is(out var key, out _))
                 continue;
-            if (!key.Certified.Version.Holders.Any(nodes.Has) || !BackupLife.IsOutdated(old.Version, key.Certified.Version))
+            if (!newcomers.Outdate(old, key))
                 continue;
             seen.Add(key.Key);
             await RenewAsync(key, old);
@@ -66,7 +66,7 @@ internal sealed class BackupRenewal(Turn turn, NewNodes nodes)
             if (old.Boxes[0].Pieces.Select(piece => piece.Admin).Except(admins).Any())
                 throw CommandEndedException.Usage("its administrators have to approve their recovery keys (docs/more/tokens.md)");
             await turn.PatientlyAsync(() => FetchAsync(key));
-            turn.Did($"backed up '{key.Birth.KeyId}' anew, since its holders have changed");
+            turn.Did($"backed up '{key.Birth.KeyId}' anew");
         }
         catch (CommandEndedException failed) when (!Turn.Passes(failed))
         {

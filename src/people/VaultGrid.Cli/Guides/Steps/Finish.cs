@@ -7,17 +7,17 @@ internal static class Finish
 {
     /// <param name="turn">The run.</param>
     /// <param name="what">What is done.</param>
-    /// <param name="nodes">The new nodes, whose device keys the end is recorded with.</param>
+    /// <param name="newcomers">Those whose keys the end is recorded with.</param>
     /// <param name="work">The work.</param>
     /// <param name="tidy">Runs once the end is recorded.</param>
     /// <param name="mark">The name under which it is recorded.</param>
-    public static Step With(Turn turn, string what, NewNodes nodes, Func<Task> work, Action? tidy = null, string mark = "finished")
+    public static Step With(Turn turn, string what, INewcomers newcomers, Func<Task> work, Action? tidy = null, string mark = "finished")
     {
         return Step.Of(Participant.Operator, what, IsDone, FinishAsync) with { IsMilestone = true };
 
         // The operator believes only their own note, whether the folder says more or less.
         bool IsDone() =>
-            nodes.AreProvisioned
+            newcomers.FirstKey is not null
             && (
                 turn.Me == Participant.Operator
                     ? turn.Home.Noted(Participant.Operator, Note()) == State()
@@ -26,7 +26,7 @@ internal static class Finish
 
         string Note() => $"{mark} {turn.Folder.Ceremony}";
 
-        string State() => $"finished with {nodes.First.Key.Hash}";
+        string State() => $"finished with {newcomers.FirstKey}";
 
         async Task FinishAsync()
         {

@@ -9,9 +9,9 @@ namespace VaultGrid.Cli.Guides.Steps;
 /// kit. The operator tests and keeps their own copies, whatever the folder holds.
 /// </summary>
 /// <param name="turn">The run.</param>
-/// <param name="nodes">The new nodes.</param>
+/// <param name="newcomers">Those who have outdated them.</param>
 /// <param name="connect">Connects the operator to the grid.</param>
-internal sealed class FreshBackups(Turn turn, NewNodes nodes, Func<Task> connect)
+internal sealed class FreshBackups(Turn turn, INewcomers newcomers, Func<Task> connect)
 {
     // An ephemeral point, nonce, piece and tag.
     private const int P256PieceLength = P256PublicKey.Length + 12 + 32 + 16;
@@ -35,7 +35,7 @@ internal sealed class FreshBackups(Turn turn, NewNodes nodes, Func<Task> connect
                 OfferAsync
             ),
             pieces.Open("open your piece of each new backup for its test", _ => VerifyAsAdmin(backups)),
-            Finish.With(turn, "test the new backups, and keep them", nodes, TestAllAsync, _untested.Delete, mark: "backed-up"),
+            Finish.With(turn, "test the new backups, and keep them", newcomers, TestAllAsync, _untested.Delete, mark: "backed-up"),
         ];
 
         async Task OfferAsync()
@@ -69,10 +69,9 @@ internal sealed class FreshBackups(Turn turn, NewNodes nodes, Func<Task> connect
             throw CommandEndedException.Unverified("the folder's new backups name two device keys for one node");
         foreach (var backup in backups)
         {
-            // A version that names a new device was made in this ceremony, so its holders are the present ones.
-            var compared = backup.Version.Holders.Where(nodes.Has).ToList();
+            var compared = newcomers.Dating(backup).ToList();
             if (compared.Count == 0)
-                throw CommandEndedException.Unverified($"{backup.Shares[0].Path} is older than the new nodes");
+                throw CommandEndedException.Unverified($"{backup.Shares[0].Path} is older than this ceremony");
 
             // A piece for a P-256 key opens only with the version that names its device. An old one for an RSA key opens with any.
             var isBound = backup.Boxes.SelectMany(box => box.Pieces).All(piece => piece.Sealed.Length == P256PieceLength);

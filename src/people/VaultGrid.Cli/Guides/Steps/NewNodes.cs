@@ -1,17 +1,20 @@
 using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Guides.Places;
 using VaultGrid.Client;
+using VaultGrid.Client.Secrets;
 using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Cli.Guides.Steps;
 
 /// <summary>Empty enclaves become certified nodes: the operator carries, and the officer compares their device keys.</summary>
-internal sealed class NewNodes(Turn turn, IReadOnlyList<NodeId> nodes)
+internal sealed class NewNodes(Turn turn, IReadOnlyList<NodeId> nodes) : INewcomers
 {
     // Each is read once: the key that is compared is the one that requests are checked against.
     private readonly Dictionary<NodeId, DeviceRequest?> _requests = [];
 
     public bool AreProvisioned => !Missing.Any();
+
+    public Hash256? FirstKey => AreProvisioned ? First.Key.Hash : null;
 
     public DeviceRequest First => RequestOf(nodes[0]);
 
@@ -125,6 +128,12 @@ internal sealed class NewNodes(Turn turn, IReadOnlyList<NodeId> nodes)
 
     /// <summary>True for the device of one of them.</summary>
     public bool Has(Enclave.Contracts.KeyHolder holder) => nodes.Contains(holder.Node) && Read(holder.Node)?.Key.Hash == holder.Device;
+
+    public bool Outdate(Backups.SharedBackup old, VerifiedKey key) =>
+        key.Certified.Version.Holders.Any(Has) && Enclave.Contracts.BackupLife.IsOutdated(old.Version, key.Certified.Version);
+
+    // A version that names a new device was made in this ceremony, so its holders are the present ones.
+    public IEnumerable<Enclave.Contracts.KeyHolder> Dating(Backups.SharedBackup backup) => backup.Version.Holders.Where(Has);
 
     public DeviceRequest RequestOf(NodeId node) =>
         Read(node) ?? throw CommandEndedException.Usage($"{turn.Folder.NodePath(node, "csr")} is missing or damaged");

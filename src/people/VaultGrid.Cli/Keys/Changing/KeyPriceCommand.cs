@@ -1,5 +1,4 @@
 using System.Globalization;
-using VaultGrid.Client;
 using VaultGrid.Model.Rules;
 
 namespace VaultGrid.Cli.Keys;
@@ -7,8 +6,8 @@ namespace VaultGrid.Cli.Keys;
 internal sealed class KeyPriceCommand()
     : RoutineChangeCommand(
         "price",
-        "Write the request to set prices for a key's limits in money; open requests stay open",
-        "vaultgrid key price funds ETH 3100 USD BTC 90000 USD --out prices.json",
+        "Ask the quorum for prices for a key's limits in money; open requests stay open",
+        "vaultgrid key price funds ETH 3100 USD BTC 90000 USD",
         purpose: "new prices"
     )
 {
@@ -19,7 +18,7 @@ internal sealed class KeyPriceCommand()
     );
     private readonly Option<string?> _day = Inputs.Optional("--day DAY", "When the prices were taken, such as 2026-12-29 [default: today]");
 
-    protected override KeyPolicy Change(Invocation run, KeyPolicy inForce)
+    protected override KeyAction Change(Invocation run, KeyPolicy inForce)
     {
         var words = new Queue<string>(run.Get(_prices).SelectMany(text => text.Split(' ', StringSplitOptions.RemoveEmptyEntries)));
         var day = run.Get(_day) ?? run.Now.UtcDateTime.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
@@ -34,7 +33,7 @@ internal sealed class KeyPriceCommand()
             prices.Add(PolicyPrice.Understand($"{symbol} {amount} {money} {day}").OrEnd());
         }
 
-        return RoutineChanges.SetPrices(inForce, prices).OrEnd();
+        return KeyActions.SetPrices(prices);
 
         bool IsToken(string word) => inForce.Rules?.Tokens.Any(token => token.Symbol == word) is true;
     }

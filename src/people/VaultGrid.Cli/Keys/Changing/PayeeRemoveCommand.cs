@@ -1,14 +1,7 @@
-using VaultGrid.Client;
-
 namespace VaultGrid.Cli.Keys;
 
 internal sealed class PayeeRemoveCommand()
-    : RoutineChangeCommand(
-        "remove",
-        "Write the request to remove a payee",
-        "vaultgrid key payee remove funds acme --out acme.json",
-        purpose: "a payee leaves"
-    )
+    : RoutineChangeCommand("remove", "Ask the quorum to remove a payee", "vaultgrid key payee remove funds acme", purpose: "a payee leaves")
 {
     private readonly Argument<string> _payee = Inputs.Argument("PAYEE", "The payee's name or address");
     private readonly Option<string?> _list = Inputs.Optional(
@@ -16,6 +9,5 @@ internal sealed class PayeeRemoveCommand()
         "The list that the payee leaves [default: all that no forbid names]"
     );
 
-    protected override KeyPolicy Change(Invocation run, KeyPolicy inForce) =>
-        RoutineChanges.RemovePayee(inForce, run.Get(_payee), run.Get(_list)).OrEnd();
+    protected override KeyAction Change(Invocation run, KeyPolicy inForce) => KeyActions.RemovePayee(run.Get(_payee), run.Get(_list));
 }

@@ -3,12 +3,12 @@ using VaultGrid.Client;
 
 namespace VaultGrid.Cli.Keys;
 
-/// <summary>Writes the routine change of policy that lifts one freeze.</summary>
+/// <summary>Asks for the routine change of policy that lifts one freeze.</summary>
 internal sealed class KeyUnfreezeCommand()
     : ExistingKeyVerb(
         "unfreeze",
-        "Write the request to lift a freeze; open requests and a shared key's backups stay good",
-        "vaultgrid key unfreeze funds --out lift.json",
+        "Ask the quorum to lift a freeze; open requests and a shared key's backups stay good",
+        "vaultgrid key unfreeze funds",
         only: null
     )
 {
@@ -16,7 +16,7 @@ internal sealed class KeyUnfreezeCommand()
         "--client NAME",
         "Lift this client's freeze (else the whole key's, or the only freeze)"
     );
-    private readonly RequestOptions _request = new("lift a freeze");
+    private readonly RequestOptions _request = new("lift a freeze", mayBeFiled: true);
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
@@ -25,13 +25,17 @@ internal sealed class KeyUnfreezeCommand()
         var freezes = (await run.Grid.GetFreezesAsync(located.Cluster, key.Key, run.Cancellation).OrEnd()).Items;
         var lifted = Choose(freezes, run.Get(_client), key.Policy.KeyId);
 
-        var changed = key.Policy with { Lifts = key.Policy.Lifts.Lifting(lifted.Client, lifted.Round) };
-
-        // A silo could invent a freeze, and keep its lift for a true one. But a removed administrator's freeze must be lifted too.
-        if (FreezeCheck.Under(key.Policy, lifted.ToFreeze(key.Key)).Refusal is { } doubt)
-            run.Screen.Progress($"warning: this freeze is only the grid's word: {doubt.Detail}");
-        await OpenChanges.WarnOfRivalsAsync(run, key);
-        var report = await _request.WriteChangeAsync(run, located.Cluster, key, changed.Following(key.Policy, keepsRequests: true).OrEnd());
+        var lift = KeyActions.Lift(key.Key, lifted);
+        var report = run.IsGiven(_request.Out)
+            ? await ChangeOutput.WriteAsync(
+                run,
+                _request,
+                located.Cluster,
+                key,
+                lift(key.Policy).OrEnd(),
+                await ChangeQueue.ReadOrEmptyAsync(run, key.Key, key.Policy)
+            )
+            : await ChangeOutput.FileAsync(run, located.Cluster, key, lift, await _request.ReadAsync(run));
         foreach (var freeze in freezes)
             report.Field(freeze == lifted ? "is frozen" : "stays frozen", KnownFreezes.Describe(freeze));
         return report;

@@ -28,8 +28,8 @@ internal sealed partial record PayoutSheet(IReadOnlyList<(SheetRow Row, Payout P
             var header = rows.FindIndex(PayoutColumns.IsHeader);
             if (header < 0)
                 continue;
-            if (rows[..header].Find(title => title.Cells.Any(Address().IsMatch)) is { } early)
-                return early.Fault("an address stands above the header: move the row below it, or remove it");
+            if (CheckTitles(rows[..header]) is { } early)
+                return early;
             return PayoutColumns
                 .Of(rows[header], ignored)
                 .Then(columns => Of(rows[(header + 1)..], columns, separator, batch, asset, decimalMark));
@@ -41,6 +41,12 @@ internal sealed partial record PayoutSheet(IReadOnlyList<(SheetRow Row, Payout P
     /// <summary>The separator that a file names, or else those to try.</summary>
     public static string SeparatorsOf(string text) =>
         SeparatorLine().Match(text) is { Success: true } named ? named.Groups[1].Value : Separators;
+
+    /// <summary>Refuses rows above the header that would be left out in silence.</summary>
+    public static Refusal? CheckTitles(List<SheetRow> titles) =>
+        titles.Find(title => title.Cells.Any(HasAddress))?.Fault("an address stands above the header: move the row below it, or remove it");
+
+    public static bool HasAddress(string text) => Address().IsMatch(text);
 
     /// <summary>A refusal of the grid with the line of the payout that it names.</summary>
     public Refusal Located(Refusal refusal) =>

@@ -34,35 +34,7 @@ internal sealed class ScreeningReturnCommand()
             ScreeningStates.Blocked
         );
         var (payer, deposit) = (refused.Payer!, refused.Deposit!);
-        var order = new PaymentOrder
-        {
-            Id = await IdAsync(run, payer, deposit.Id),
-            To = run.Get(_to),
-            Amount = PaymentOrder.All,
-            Asset = deposit.Contract,
-            Purpose = $"returns the refused deposit {deposit.Id} of {deposit.Account}",
-            Unlisted = run.Get(_unlisted),
-        };
+        var order = await ReturnOrders.ForAsync(run, payer, deposit, run.Get(_to)) with { Unlisted = run.Get(_unlisted) };
         return await _following.WatchAsync(run, await run.Orders.SendAsync(payer, order, run.Cancellation).OrEnd(), PaymentStates.Final);
-    }
-
-    // A return that is under way is repeated, and one that has ended unpaid is followed by the next.
-    private static async Task<string> IdAsync(Invocation run, string payer, string deposit)
-    {
-        foreach (var id in DepositReturns.IdsOf(deposit))
-        {
-            var found = await run.Grid.Wallet.GetPaymentAsync(payer, id, run.Cancellation);
-            if (
-                found.Refusal?.Code == RefusalCode.ResourceUnknown
-                || found.OrEnd()
-                    is { IdIsFree: true }
-                        or { State: not (PaymentStates.Dropped or PaymentStates.Cancelled or PaymentStates.Reverted) }
-            )
-                return id;
-        }
-
-        throw CommandEndedException.Refused(
-            new Refusal(RefusalCode.WalletLimit, "all its returns have ended unpaid: release it, and pay it from the account")
-        );
     }
 }

@@ -10,11 +10,18 @@ import { aside, badge, failure, link, notice, warning } from '../ui/layout.js';
 import { address, count } from '../ui/text.js';
 import { reasonField } from './forms.js';
 
+function unlessEnded(problem) {
+  if (!['policy.superseded', 'request.expired', 'request.rejected'].includes(problem.code)) throw problem;
+}
+
 async function send({ status, reading, refresh }, verb, typed) {
   // By the time of the answer this dialog may be closed, and another open.
   const dialog = document.querySelector('dialog[open]');
+  const answer = ({ requestId, hash }) => post(`/console/api/requests/${requestId}/${verb}`, { ...typed, hash });
   try {
-    await post(`/console/api/requests/${status.requestId}/${verb}`, { ...typed, hash: reading.hash });
+    // The others come first: this one may end them. One that has ended meanwhile needs no answer.
+    for (const other of reading.alternatives) await answer(other).catch(unlessEnded);
+    await answer({ requestId: status.requestId, hash: reading.hash });
   } catch (problem) {
     await refresh();
     if (dialog.open) throw problem;
@@ -37,9 +44,10 @@ function confirmApproval(request) {
   );
 }
 
-const confirmRejection = request =>
+export const confirmRejection = request =>
   openDialog(
     'Reject this request?',
+    h('p', {}, h('strong', {}, headline(request))),
     consequence(request.reading),
     form({ label: 'Sign rejection', kind: 'danger' }, typed => send(request, 'reject', typed), reasonField()),
   );

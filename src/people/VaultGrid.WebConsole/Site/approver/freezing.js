@@ -5,12 +5,13 @@ import { button, field, form, openDialog } from '../ui/controls.js';
 import { h } from '../ui/dom.js';
 import { aside, facts, notice, row } from '../ui/layout.js';
 import { quoted, said, sentence, who } from '../ui/text.js';
+import { time } from '../ui/time.js';
 import { keyPath, propose, reasonField } from './forms.js';
 
 export const askFreezes = async key => (await get(`${keyPath(key)}/freezes`)).items;
 
 export const frozen = ({ client }) => (client ? ['Frozen for client ', said(client)] : 'Frozen');
-export const whyFrozen = ({ by, reason }) => ['By ', said(who(by)), ': ', quoted(reason)];
+export const whyFrozen = ({ by, since, reason }) => ['By ', said(who(by)), ', ', time(since), ': ', quoted(reason)];
 
 const showReceipts = ({ name, stopsSigning, summary, confirmed, unconfirmed }) =>
   openDialog(

@@ -1,7 +1,8 @@
 // A key's payees and prices, from its verified policy, and the forms that change them.
+import { withCents } from '../ui/amounts.js';
 import { button, field, input } from '../ui/controls.js';
 import { h } from '../ui/dom.js';
-import { aside, card, spread } from '../ui/layout.js';
+import { aside, card, row, spread } from '../ui/layout.js';
 import { right, table } from '../ui/table.js';
 import { address, said } from '../ui/text.js';
 import { amountInput } from '../wallet/ordering.js';
@@ -28,6 +29,15 @@ const addPayee = key =>
     listField(key),
   );
 
+const addPayees = key =>
+  propose(
+    'Add payees from a file',
+    `${keyPath(key)}/add-payees`,
+    {},
+    field('File', input('file', { type: 'file', required: true }), 'CSV from a spreadsheet, with the columns name and address.'),
+    listField(key),
+  );
+
 const removePayee = (key, payee) =>
   propose('Remove this payee', `${keyPath(key)}/remove-payee`, { address: payee.address }, h('p', {}, address(payee.address)));
 
@@ -48,13 +58,13 @@ export function payeeCard(key) {
     ],
     Action: right(payee => button('Remove', () => removePayee(key, payee))),
   };
-  const top = spread(h('h2', {}, 'Payees'), button('Add a payee', () => addPayee(key)));
+  const top = spread(h('h2', {}, 'Payees'), row(button('Add a payee', () => addPayee(key)), button('Add from a file', () => addPayees(key))));
   return key.payees && h('section', { class: 'card' }, top, table('Payees', key.payees, columns, 'The policy lists no payee.'));
 }
 
 export function priceCard(key) {
   const columns = {
-    Price: price => [said(`1 ${price.symbol} = ${price.worth}`), aside(`As of ${price.day}`)],
+    Price: price => [said(`1 ${price.symbol} = ${withCents(price.worth)}`), aside(`As of ${price.day}`)],
     Action: right(price => button('Change', () => setPrice(key, price))),
   };
   return key.prices?.length > 0 && card('Prices', table('Prices', key.prices, columns));

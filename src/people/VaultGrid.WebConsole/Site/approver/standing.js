@@ -1,4 +1,4 @@
-// What can hold a payment up whatever its approvals: its key's freezes and totals. All of it is the grid's word.
+// What can hold a payment up whatever its approvals: its key's freezes and totals, and what a lift lets go. All of it is the grid's word.
 import { get, orProblem } from '../api.js';
 import { hearsayCard } from '../requests/hearsay.js';
 import { amount } from '../ui/amounts.js';
@@ -7,6 +7,7 @@ import { aside, notice } from '../ui/layout.js';
 import { said } from '../ui/text.js';
 import { keyPath } from './forms.js';
 import { askFreezes, frozen, whyFrozen } from './freezing.js';
+import { askWaiting, waitingCard } from './waiting.js';
 
 const PATIENCE_MS = 3000;
 
@@ -30,13 +31,25 @@ const freezeCard = freeze =>
     !freeze.client && aside('The key signs nothing until its quorum lifts the freeze. You can approve meanwhile.'),
   );
 
-const room = ({ available, total, unit, onFees, period, permit }) => [
-  h('p', {}, amount(available, unit), ' of ', amount(total, unit), onFees ? ' for fees in ' : ' in ', said(period)),
-  aside(said(permit)),
-];
+const room = ({ available, total, unit, onFees, period }) =>
+  aside(amount(available, unit), ' left of ', amount(total, unit), onFees ? ' for fees in ' : ' in ', said(period));
 
-export const standingCards = ([freezes, limits]) => [
+function permitCard(permits, limits) {
+  const totalsOf = permit => limits?.totals?.filter(total => total.permit === permit).map(room) ?? [];
+  const judge = permit => [h('p', {}, said(permit)), totalsOf(permit)];
+  return permits.length > 0 && hearsayCard(permits.length > 1 ? 'The rules that can permit it' : 'The rule that permits it', permits.map(judge));
+}
+
+export const standingCards = ([freezes, limits], { permits }) => [
   freezes.problem ? aside('It is not known now whether the key is frozen.') : freezes.map(freezeCard),
   limits?.problem && aside('It is not known now what is left of the key’s totals.'),
-  limits?.totals?.length > 0 && hearsayCard('Left of the key’s totals', limits.totals.map(room)),
+  permitCard(permits, limits),
+];
+
+/** For a lift: the freezes, and what waits behind them. */
+export const askLifted = async key => ({ freezes: await askFreezes({ key }), waiting: await askWaiting(key) });
+
+export const liftCards = ({ freezes, waiting }, refresh) => [
+  freezes.map(freeze => hearsayCard(frozen(freeze), notice('bad', whyFrozen(freeze)))),
+  waitingCard(waiting, refresh),
 ];

@@ -1,6 +1,6 @@
 // One case with its history, and a reviewer's decision on it (CaseRoutes.cs).
 import { post } from '../api.js';
-import { releaseCase } from '../approver/deposits.js';
+import { releaseCase, returnCase } from '../approver/deposits.js';
 import { keyPath, reasonField } from '../approver/forms.js';
 import { isReviewer } from '../host.js';
 import { hearsay, legend } from '../requests/hearsay.js';
@@ -60,5 +60,6 @@ export function openCase(key, one, refresh) {
   const offer = choice => button(capital(choice), () => confirm(key, one, choice, refresh));
   const isHeld = one.deposit && HELD.includes(one.state);
   const release = isHeld && action('Release', () => releaseCase(key, one.id, refresh), '');
-  openDialog(capital(nounOf(one)), details(one), isReviewer ? row(one.choices.map(offer)) : release);
+  const giveBack = isHeld && ['refused', 'blocked'].includes(one.state) && action('Return', () => returnCase(key, one.id), '');
+  openDialog(capital(nounOf(one)), details(one), isReviewer ? row(one.choices.map(offer)) : row(release, giveBack));
 }

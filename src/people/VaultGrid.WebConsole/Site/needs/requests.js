@@ -1,5 +1,6 @@
 // Requests that wait for people.
 import { all, optional } from '../api.js';
+import { isApprover } from '../host.js';
 import { approvalsInShort, headline, warningBadge, worthBadge } from '../requests/listing.js';
 import { withReadings } from '../requests/readings.js';
 import { badge } from '../ui/layout.js';
@@ -19,12 +20,18 @@ export async function askOpenRequests(caller) {
   const unread = waiting.toSorted((one, other) => Date.parse(one.expires) - Date.parse(other.expires));
 
   // Those that only wait for a delay or a limit can still be rejected, but must not hide one that lacks approvals.
-  const [lacking, approved] = [[], []];
+  const [lacking, approved, alternatives] = [[], [], new Set()];
   while (unread.length > 0 && lacking.length < SHOWN && approved.length < MAX_READ) {
     const read = await withReadings(unread.splice(0, SHOWN));
-    for (const request of read) (isApproved(request) ? approved : lacking).push(request);
+    for (const request of read) {
+      // One answer goes to all the places of a change, so it is listed once.
+      if (alternatives.has(request.requestId)) continue;
+      request.reading?.alternatives.forEach(other => alternatives.add(other.requestId));
+      (isApproved(request) ? approved : lacking).push(request);
+    }
   }
-  return { shown: [...lacking, ...approved].slice(0, SHOWN), others: waiting.length - SHOWN };
+  const listed = [...lacking, ...approved];
+  return { shown: listed.slice(0, SHOWN), others: listed.length + unread.length - SHOWN };
 }
 
 function requestNeed(request, blocked) {
@@ -51,6 +58,6 @@ export function requestNeeds({ shown, others }, blocked) {
   const title = count(others, 'more open request');
   return [
     ...shown.map(request => requestNeed(request, blocked)),
-    others > 0 && { tone: 'busy', icon: 'check', path: 'requests?state=open', title },
+    others > 0 && { tone: 'busy', icon: 'check', path: isApprover ? 'requests?awaits=me' : 'requests?state=open', title },
   ];
 }

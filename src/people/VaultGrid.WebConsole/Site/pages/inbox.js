@@ -1,5 +1,6 @@
 // The approver's first page: what this person can still do something about.
 import { get } from '../api.js';
+import { lostNeeds } from '../approver/changes.js';
 import { awaits, whyHeld } from '../approver/deposits.js';
 import { frozen, whyFrozen } from '../approver/freezing.js';
 import { needList } from '../needs/list.js';
@@ -11,7 +12,7 @@ import { said, sentence } from '../ui/text.js';
 
 const EVERY_MS = 15_000;
 
-function keyNeeds({ key, name, freezes, refused = [], problem }, caller) {
+function keyNeeds({ key, name, freezes, refused = [], lost = [], problem }, caller) {
   const need = (tone, icon, title, about) => ({ tone, icon, path: `keys/${key}`, title, about });
   const [first, ...others] = refused.filter(screening => awaits(screening, caller));
   const more = others.length > 0 && `, and ${others.length} more`;
@@ -19,6 +20,7 @@ function keyNeeds({ key, name, freezes, refused = [], problem }, caller) {
   return [
     ...(freezes?.items ?? []).map(freeze => need('bad', 'key', [frozen(freeze), ': ', said(name)], whyFrozen(freeze))),
     first && need('warn', 'wallet', held(first.deposit), whyHeld(first)),
+    ...lostNeeds({ key }, lost, caller),
     problem && need('warn', 'key', ['No news of key ', said(name)], sentence(problem)),
   ];
 }

@@ -2,7 +2,7 @@
 import { amount, exact } from '../ui/amounts.js';
 import { command } from '../ui/copy.js';
 import { h } from '../ui/dom.js';
-import { aside, badge, card, columns, facts, link, linkButton, row, title, warning } from '../ui/layout.js';
+import { aside, badge, card, columns, facts, fold, link, linkButton, row, title, warning } from '../ui/layout.js';
 import { quoted, said, who } from '../ui/text.js';
 import { time } from '../ui/time.js';
 import { accountOf, paymentOf } from '../wallet/accounts.js';
@@ -27,7 +27,6 @@ const order = payment =>
       Ordered: [time(payment.ordered), ' by ', said(who(payment.caller))],
       Id: said(payment.id),
       Batch: said(payment.batch),
-      Nonce: payment.nonce,
     }),
     payment.warnings.map(warning),
   );
@@ -49,7 +48,7 @@ function requestLink(payment) {
 export default async function ({ args: [name, id], rights, live }) {
   const account = await accountOf(name);
   const mayPay = rights.mayPay(account);
-  const draw = (payment, refresh) =>
+  const draw = (payment, refresh) => [
     columns(
       order(payment),
       card(
@@ -59,6 +58,8 @@ export default async function ({ args: [name, id], rights, live }) {
         mayPay && replacements(payment, refresh),
         mayPay && payment.state === 'unknown' && givingUp(payment),
       ),
-    );
+    ),
+    payment.nonce >= 0 && fold('Technical details', facts({ Nonce: payment.nonce })),
+  ];
   return live(() => paymentOf(name, id), draw, EVERY_MS);
 }

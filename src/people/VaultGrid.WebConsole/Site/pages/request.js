@@ -1,20 +1,22 @@
 // One request: what it asks, the buttons that answer it, and where it stands.
 import { get } from '../api.js';
 import { ownDecision } from '../approver/decision.js';
-import { askStanding, standingCards } from '../approver/standing.js';
+import { warningsOfProposal } from '../approver/forms.js';
+import { askLifted, askStanding, liftCards, standingCards } from '../approver/standing.js';
 import { isApprover } from '../host.js';
 import { approvers, nameOf } from '../requests/approvers.js';
 import { brief, lines } from '../requests/brief.js';
 import { decision } from '../requests/decision.js';
 import { hearsay } from '../requests/hearsay.js';
-import { paymentCard, requestCard } from '../requests/outcome.js';
+import { nodeFacts, paymentCard, requestCard } from '../requests/outcome.js';
 import { read, stateOf } from '../requests/readings.js';
 import { announce, h } from '../ui/dom.js';
-import { aside, columns, fold, heading, notice, stack } from '../ui/layout.js';
+import { aside, columns, failure, fold, heading, notice, stack, warning } from '../ui/layout.js';
 import { code, count, quoted, said } from '../ui/text.js';
 import { certified } from '../webauthn.js';
 
 const EVERY_MS = 1500;
+const LIFT_EVERY_MS = 10_000;
 
 async function ask(id) {
   const status = await get(`/v1/requests/${id}`);
@@ -22,7 +24,7 @@ async function ask(id) {
   // Most requests are no wallet's, and each can be approved without news of its payment.
   const [reading, payment] = await Promise.all([
     read(status),
-    !isApprover && status.action === 'sign' && get(`/v1/wallet/requests/${id}`).catch(() => null),
+    status.action === 'sign' && get(`/v1/wallet/requests/${id}`).catch(() => null),
   ]);
   return { status, reading, payment, ofKey: status.state === 'open' && (await askStanding(reading)) };
 }
@@ -54,12 +56,13 @@ const fingerprint = hash =>
 
 function draw(request) {
   const { status, reading, payment, ofKey } = request;
-  const technical = [{ label: 'request', value: status.requestId }, ...reading.details];
+  const technical = [{ label: 'request', value: status.requestId }, ...reading.facts.filter(line => line.label === 'from'), ...reading.details];
+  const ownWarnings = warningsOfProposal(status.requestId).filter(text => !reading.warnings.includes(text));
   const buttons = isApprover ? ownDecision(request) : decision(request);
-  const asked = h('section', { class: 'card brief' }, ending(request), brief(request), buttons);
-  const people = approvers(status, reading, Boolean(payment));
-  const standing = stack(people, ofKey && standingCards(ofKey), payment && paymentCard(payment), requestCard(status));
-  return [columns(asked, standing), fold('Technical details', fingerprint(reading.hash), lines(technical))];
+  const asked = h('section', { class: 'card brief' }, ending(request), brief(request), ownWarnings.map(warning), buttons);
+  const people = approvers(status, reading, Boolean(payment) && !isApprover);
+  const standing = stack(people, ofKey && standingCards(ofKey, reading), payment && paymentCard(payment), requestCard(status));
+  return [columns(asked, standing), fold('Technical details', fingerprint(reading.hash), lines(technical), nodeFacts(status))];
 }
 
 const SWAPPED = 'The grid now shows another request under this id. Tell the grid’s operator before you approve it.';
@@ -70,7 +73,7 @@ export default async function ({ args: [id], query, caller, rights, live }) {
 
   // Whoever has just asked for a change knows its hash.
   const hashes = new Set(query.getAll('hash'));
-  let told;
+  let told, lifted;
 
   function drawAndTell(request, refresh) {
     // Whoever has read the first request would press Approve for the second.
@@ -78,7 +81,12 @@ export default async function ({ args: [id], query, caller, rights, live }) {
     if (hashes.size > 1) return [heading('The request has changed'), notice('bad', SWAPPED)];
     if (news(request) !== told) announce(news(request));
     told = news(request);
+    lifted = request.reading.liftedKey;
     return draw({ ...request, caller, rights, passkeys, refresh, result });
   }
-  return [result, await live(() => ask(id), drawAndTell, EVERY_MS)];
+  const page = await live(() => ask(id), drawAndTell, EVERY_MS);
+
+  // It stands first, and is there before the button is: nobody lifts a freeze without having seen what then leaves.
+  const lift = lifted && (await live(() => askLifted(lifted), liftCards, LIFT_EVERY_MS).catch(failure));
+  return [result, lift, page];
 }

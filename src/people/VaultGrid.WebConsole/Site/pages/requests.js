@@ -11,17 +11,17 @@ const STATES = [undefined, 'open', 'done', 'refused', 'expired'];
 const ROWS = 25;
 
 export default async function ({ query, live }) {
-  const { state, cluster, after } = Object.fromEntries(query);
-  const tab = each => [capital(each ?? 'all'), `requests${search({ state: each, cluster })}`, each === state];
+  const { state, cluster, awaits, after } = Object.fromEntries(query);
+  const tab = each => [capital(each ?? 'all'), `requests${search({ state: each, cluster })}`, !awaits && each === state];
   const draw = page => [requestTable(page.items), pager('requests', query, page.next)];
   async function ask() {
-    const page = await get('/v1/requests', { state, cluster, after, limit: ROWS });
+    const page = await get('/v1/requests', { state, cluster, awaits, after, limit: ROWS });
     return { ...page, items: await withReadings(page.items) };
   }
-  if (isApprover) return [heading('Requests'), hearsayCard('Waiting for you', await live(ask, draw))];
+  const own = isApprover ? [['Waiting for you', 'requests?awaits=me', Boolean(awaits)]] : [];
   return [
-    heading('Requests', 'Everything that was asked of the grid, newest first.'),
-    tabs('State', STATES.map(tab)),
-    card(cluster ? `History of cluster ${cluster}` : 'History', await live(ask, draw)),
+    heading('Requests', `Everything that was asked of ${isApprover ? 'your keys' : 'the grid'}, newest first.`),
+    tabs('State', [...STATES.map(tab), ...own]),
+    (isApprover ? hearsayCard : card)(cluster ? `History of cluster ${cluster}` : 'History', await live(ask, draw)),
   ];
 }

@@ -1,5 +1,6 @@
 // The accounts with their balances, and one account with its payments and deposits.
 import { get } from '../api.js';
+import { isApprover } from '../host.js';
 import { command } from '../ui/copy.js';
 import { h } from '../ui/dom.js';
 import {
@@ -34,6 +35,7 @@ import { depositTable, watcherState } from '../wallet/deposits.js';
 import { ledgerOf, ledgerState } from '../wallet/ledger.js';
 import { paymentTable } from '../wallet/payments.js';
 import { screeningCard, screeningsOf } from '../wallet/screenings.js';
+import { statementCard } from '../wallet/statement.js';
 
 const BALANCES_EVERY_MS = 15_000;
 const ROWS = 25;
@@ -64,7 +66,7 @@ async function list({ query, rights, live }) {
     page.items.length === 0 && empty('No accounts yet. ‘vaultgrid wallet open’ opens one.'),
     pager('wallet', query, page.next, ['First', 'More accounts']),
   ];
-  return [heading('Wallet', 'Accounts and their balances.'), later(live(ask, draw, BALANCES_EVERY_MS))];
+  return [heading('Wallet', isApprover ? 'Your keys’ accounts, as the grid tells them.' : 'Accounts and their balances.'), later(live(ask, draw, BALANCES_EVERY_MS))];
 }
 
 function payments(account, { query, live }) {
@@ -101,6 +103,7 @@ const TABS = {
   deposits: ['Deposits', deposits],
   waiting: ['In screening', screenings('waiting', 'In screening', 'Nothing of this key waits for a screener.')],
   refused: ['Refused', screenings('refused', 'Refused by screening', 'No screener has refused anything of this key.')],
+  statement: ['Statement', statementCard],
 };
 
 const alarm = account =>
@@ -112,7 +115,7 @@ const heldOrders = account =>
 async function one(visit) {
   const [name, wanted] = visit.args;
   const [account, chainName] = await Promise.all([accountOf(name), chainNames()]);
-  const offered = account.key ? Object.keys(TABS) : ['', 'deposits'];
+  const offered = account.key ? Object.keys(TABS) : ['', 'deposits', 'statement'];
   const shown = offered.includes(wanted) ? wanted : '';
   return [
     spread(heading(said(name), about(account, chainName)), payButton(account, visit.rights, 'primary')),

@@ -5,16 +5,18 @@ import { button, field, form, input, openDialog } from '../ui/controls.js';
 import { copier } from '../ui/copy.js';
 import { h } from '../ui/dom.js';
 import { aside, notice, spread } from '../ui/layout.js';
+import { qrCode } from '../ui/qr-code.js';
 import { right, table } from '../ui/table.js';
 import { code, said } from '../ui/text.js';
 import { lastPasskey } from './passkey.js';
 
 function invite(key) {
   async function makeLink(typed) {
-    const link = await post(`${keyPath(key)}/phones/invite`, typed);
+    const { link, qrCode: rows } = await post(`${keyPath(key)}/phones/invite`, typed);
     return [
+      qrCode(rows, 'Your link as a QR code'),
       field('Your link', input('link', { value: link, readonly: true })),
-      spread(aside('Open it on your phone within an hour.'), copier(link, 'the link')),
+      spread(aside('Scan it with your phone within an hour.'), copier(link, 'the link')),
     ];
   }
   const address = input('origin', { type: 'url', required: true, autofocus: true, placeholder: 'https://' });

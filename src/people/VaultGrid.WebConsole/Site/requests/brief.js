@@ -1,6 +1,6 @@
 // What a request asks, in the order in which its approver needs it.
 import { grouped } from '../decimals.js';
-import { exact } from '../ui/amounts.js';
+import { exact, withCents } from '../ui/amounts.js';
 import { h } from '../ui/dom.js';
 import { aside, facts, title, warning } from '../ui/layout.js';
 import { address, capital, prose, quoted, said, sentence } from '../ui/text.js';
@@ -12,17 +12,18 @@ import { isEffect } from './readings.js';
 const DIFFERENCE_TONES = { added: 'good', removed: 'bad', changed: 'warn', loosened: 'bad' };
 
 // The label decides where the grid's word is looked for. Other values may be a requester's signed text, which is shown whole.
-function fact({ label, value }) {
+function fact({ label, value: told }) {
+  const value = label.startsWith('worth') ? withCents(told) : told;
   if (label === 'payee' || label === 'payees') return [label, standing(value)];
   return [label, /^(account|asked by|judged by|worth now|admins of .+)$/.test(label) ? wholly(value) : said(value)];
 }
 
 export const lines = some => facts(some.map(fact));
 
-/** The account's name is the grid's word, and its path is signed. The relay names the account only while the request is open. */
+/** The account's name is the grid's word, and its key is signed; the path is a technical detail. */
 function payer(path, account, payment) {
   const name = account ? wholly(account.value) : payment && hearsay(said(payment.account));
-  return ['from', [name && h('p', {}, name), h('p', {}, said(path.value))]];
+  return ['from', [name && h('p', {}, name), h('p', {}, said(/ of (the key \S+) in /.exec(path.value)?.[1] ?? path.value))]];
 }
 
 /** The facts that are no effects, with one for who pays and one for all fees. */

@@ -1,5 +1,6 @@
 // Requests in lists.
-import { exact } from '../ui/amounts.js';
+import { isApprover } from '../host.js';
+import { exact, withCents } from '../ui/amounts.js';
 import { aside, badge, link, row } from '../ui/layout.js';
 import { table } from '../ui/table.js';
 import { address, capital, count, quoted, said, sentence, who } from '../ui/text.js';
@@ -23,12 +24,12 @@ export function approvalsInShort({ state, approvals, reading }) {
   return progress.missing === 0 ? 'Has its approvals' : `${given} of ${count(given + progress.missing, 'approval')}`;
 }
 
-/** What it is worth at the prices that will judge it, such as "1500 USD". */
+/** What it is worth at the prices that will judge it, such as "1,500.00 USD". */
 export function worthBadge({ reading }) {
   const valueOf = label => reading?.facts.find(fact => fact.label === label)?.value;
   const line = valueOf('worth now') ?? valueOf('worth');
   const [, sum, rest] = /^(\S+ \S+) at the policy's prices \(.*\)(.*)$/.exec(line) ?? [];
-  return sum && badge(said(sum + rest), 'plain');
+  return sum && badge(said(withCents(sum + rest)), 'plain');
 }
 
 export function warningBadge({ state, reading }) {
@@ -47,7 +48,7 @@ export const requestTable = requests =>
         request.reading?.purpose && aside(quoted(request.reading.purpose)),
       ],
       State: request => [row(badge(stateOf(request)), warningBadge(request)), aside(approvalsInShort(request))],
-      Cluster: request => request.clusters?.join(', ') ?? request.cluster,
+      Cluster: !isApprover && (request => request.clusters?.join(', ') ?? request.cluster),
       Filed: request => [time(request.filed), aside(said(who(request.caller)))],
     },
     'No such requests here.',

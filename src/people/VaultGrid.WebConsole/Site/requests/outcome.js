@@ -2,11 +2,11 @@
 import { isApprover } from '../host.js';
 import { hash } from '../ui/copy.js';
 import { h } from '../ui/dom.js';
-import { badge, facts, failure, link, notice, row } from '../ui/layout.js';
+import { aside, badge, facts, failure, link, notice } from '../ui/layout.js';
 import { said, sentence } from '../ui/text.js';
 import { time } from '../ui/time.js';
 import { paymentPage, progress } from '../wallet/payments.js';
-import { hearsayCard } from './hearsay.js';
+import { hearsay, hearsayCard } from './hearsay.js';
 import { stateOf } from './readings.js';
 
 // Of a Solana transaction. A longer list is a batch of digests.
@@ -22,27 +22,29 @@ function refusal(status) {
 const clusterPart = part =>
   h('p', {}, `${part.cluster}: `, said(part.refusal?.detail) ?? (part.node ? 'done' : 'not yet'));
 
-export function requestCard(status) {
-  const isOpen = status.state === 'open';
-  const signers = status.message?.signers ?? status.signature?.participants;
-  const blamed = status.blamed ?? status.message?.blamed;
-  return hearsayCard(
+export const requestCard = status =>
+  hearsayCard(
     ['Request ', badge(stateOf(status))],
     refusal(status),
-    facts({
-      Filed: time(status.filed),
-      Ended: !isOpen && time(status.changed),
-      'Carried out by': status.node && `node ${status.node}`,
-      Clusters: status.parts?.map(clusterPart),
-      'Signed by': signers && `nodes ${signers.join(', ')}`,
-      'Who failed': blamed?.map(blame => `${blame.node} (${blame.why})`).join(', '),
-      Signature: hash((status.signature ?? status.message)?.signature),
-      Signatures: !status.signedBitcoin && status.signatures?.length <= mostSigners && status.signatures.map(part => hash(part.signature)),
-      'Signed transaction': hash(status.signature?.rawTransaction ?? status.signedBitcoin?.transaction),
-      Session: !isApprover && status.session && link(`sessions/session/${status.session}`, 'Who signed'),
-      Ceremony: !isApprover && status.ceremony && link(`sessions/ceremony/${status.ceremony}`, 'Who took part'),
-    }),
+    facts({ Filed: time(status.filed), Ended: status.state !== 'open' && time(status.changed) }),
   );
+
+/** Which nodes did what, for the technical details. */
+export function nodeFacts(status) {
+  const signers = status.message?.signers ?? status.signature?.participants;
+  const blamed = status.blamed ?? status.message?.blamed;
+  const told = facts({
+    'Carried out by': status.node && `node ${status.node}`,
+    Clusters: status.parts?.map(clusterPart),
+    'Signed by': signers && `nodes ${signers.join(', ')}`,
+    'Who failed': blamed?.map(blame => `${blame.node} (${blame.why})`).join(', '),
+    Signature: hash((status.signature ?? status.message)?.signature),
+    Signatures: !status.signedBitcoin && status.signatures?.length <= mostSigners && status.signatures.map(part => hash(part.signature)),
+    'Signed transaction': hash(status.signature?.rawTransaction ?? status.signedBitcoin?.transaction),
+    Session: !isApprover && status.session && link(`sessions/session/${status.session}`, 'Who signed'),
+    Ceremony: !isApprover && status.ceremony && link(`sessions/ceremony/${status.ceremony}`, 'Who took part'),
+  });
+  return told && [aside(hearsay('All that follows')), told];
 }
 
 export function paymentCard(payment) {
@@ -54,6 +56,6 @@ export function paymentCard(payment) {
   return hearsayCard(
     ['Payment ', badge(payment.state)],
     progress(payment),
-    row(link(paymentPage(payment), 'Payment ', said(payment.id))),
+    facts({ Order: link(paymentPage(payment), said(payment.id)) }),
   );
 }

@@ -8,7 +8,7 @@ const TONES = {
   good: ['done', 'final', 'member', 'in-use', 'approved', 'active'],
   busy: ['open', 'running', 'unsigned', 'signed', 'sent', 'included', 'seen', 'waiting'],
   warn: ['held', 'suspended', 'behind', 'silent', 'unknown', 'missing', 'blocked'],
-  bad: ['refused', 'rejected', 'failed', 'detached', 'reverted', 'revoked', 'lost', 'frozen'],
+  bad: ['refused', 'rejected', 'failed', 'detached', 'reverted', 'revoked', 'lost', 'frozen', 'overtaken'],
 };
 
 export const toneOf = state => Object.keys(TONES).find(tone => TONES[tone].includes(state)) ?? 'plain';

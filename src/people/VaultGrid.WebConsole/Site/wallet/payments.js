@@ -5,7 +5,7 @@ import { hash } from '../ui/copy.js';
 import { h } from '../ui/dom.js';
 import { aside, badge, facts, link } from '../ui/layout.js';
 import { right, table } from '../ui/table.js';
-import { address, quoted, said, sentence } from '../ui/text.js';
+import { address, quoted, said, sentence, who } from '../ui/text.js';
 import { time } from '../ui/time.js';
 import { detailOf } from '../words.js';
 
@@ -42,11 +42,17 @@ export const paymentTable = payments =>
     'No payments yet.',
   );
 
+const VERDICTS = { waiting: 'Waits for', cleared: 'Cleared by', refused: 'Refused by' };
+
+const verdict = ({ state, screeners, reason }) => [`${VERDICTS[state] ?? state} `, said(screeners.join(' and ')), reason && [': ', quoted(reason)]];
+
 /** How far a payment has come on its chain. */
 export const progress = payment => [
   payment.state in STAGES && stages(Object.values(STAGES), Object.keys(STAGES).indexOf(payment.state) + 1),
   payment.detail && h('p', {}, sentence(detailOf(payment)), '.'),
   facts({
+    Screening: payment.screening && verdict(payment.screening),
+    'Approved by': payment.approvedBy && said(who(payment.approvedBy.join(', '))),
     Transaction: hash(payment.hash),
     Block: payment.block?.number.toLocaleString('en'),
     'Fee paid': payment.fee && amount(payment.fee, payment.coin),

@@ -19,22 +19,31 @@ internal sealed class AdminRules(GrainVaultGrid grid, CertificateIdentity admin,
         ExpiryOperations.ReportCertificates,
     ];
 
-    /// <summary>False for an operation that is checked like a client's, under <see cref="AdminGrants"/>.</summary>
-    public static bool Decides(IOperation operation) => !operation.IsOpenToAdmins || Personal.Contains(operation);
-
-    public async Task<Outcome<TAnswer>> SendAsync<TArguments, TAnswer>(Operation<TArguments, TAnswer> operation, TArguments arguments)
+    /// <summary><paramref name="byGrants"/> checks the call like a client's, under <see cref="AdminGrants"/>.</summary>
+    public async Task<Outcome<TAnswer>> SendAsync<TArguments, TAnswer>(
+        Operation<TArguments, TAnswer> operation,
+        TArguments arguments,
+        Func<Task<Outcome<TAnswer>>> byGrants
+    )
         where TArguments : notnull
         where TAnswer : notnull
     {
         if (!operation.IsOpenToAdmins)
             return Refused();
+        if (!Personal.Contains(operation) || arguments is RequestQuery { Awaits: null })
+            return await byGrants().ConfigureAwait(false);
         if (ReferenceEquals(operation, ExpiryOperations.GetCertificate) && arguments is Hash256 key)
             return (await OwnCertificateAsync(key).ConfigureAwait(false)).Then<TAnswer>(newest => (TAnswer)(object)newest);
         if (await RefusalAsync(arguments).ConfigureAwait(false) is { } denied)
             return denied;
-        return arguments is RequestId id
-            ? (await ReadAsync(id).ConfigureAwait(false)).Then<TAnswer>(status => (TAnswer)(object)status)
-            : await operation.Call(grid, arguments, cancellation).ConfigureAwait(false);
+        if (arguments is not RequestId id)
+            return await operation.Call(grid, arguments, cancellation).ConfigureAwait(false);
+
+        // A key's history is its administrators' to see, whichever policy a request had.
+        var own = (await ReadAsync(id).ConfigureAwait(false)).Then<TAnswer>(status => (TAnswer)(object)status);
+        return own.Refusal?.Code == RefusalCode.RequestUnknown && await byGrants().ConfigureAwait(false) is { Refusal: null } seen
+            ? seen
+            : own;
     }
 
     private async Task<Refusal?> RefusalAsync(object arguments) =>
@@ -53,7 +62,7 @@ internal sealed class AdminRules(GrainVaultGrid grid, CertificateIdentity admin,
             _ => Refused(),
         };
 
-    // They can ask for no accounts, and not for every record, so what helps to read the request comes with it.
+    // They can't ask for every account and record, so what helps to read the request comes with it.
     private async Task<Outcome<RequestStatus>> ReadAsync(RequestId id)
     {
         if (!(await FindAsync(id).ConfigureAwait(false)).Is(out var status, out var refusal))

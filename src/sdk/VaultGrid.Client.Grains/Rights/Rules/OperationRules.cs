@@ -33,6 +33,7 @@ internal static class OperationRules
         Rule(ClusterKeyOperations.ListKeys, (call, listing) => ListingRules.KeysAsync(call, listing.Cluster, listing.Page)),
         Rule(SharedKeyOperations.ListSharedKeys, ListingRules.SharedKeysAsync),
         Rule(WalletOperations.ListWalletAccounts, ListingRules.AccountsAsync),
+        Rule(WalletOperations.SendPayment, (call, asked) => ReturnRules.SendAsync(call, asked.Account, asked.Body)),
         Rule(NodeOperations.CertifyNode, (call, arguments) => AuthorityRules.CertifyAsync(call, arguments.Node, arguments.Body)),
         Rule(StatementOperations.GetNodeState, (call, asked) => StatementRules.StateAsync(call, asked.Node, asked.Query)),
         Rule(AuthorityOperations.PublishAuthorities, AuthorityRules.PublishAsync),

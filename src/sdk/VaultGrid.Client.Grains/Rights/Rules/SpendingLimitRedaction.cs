@@ -65,7 +65,7 @@ internal static class SpendingLimitRedaction
     private static string? RedactMessage(string? detail, RefusalReason? reason) =>
         reason?.RedactedDetail
         ?? ErrorMessageParser.ParseExceededLimit(detail)?.RedactedDetail
-        ?? (reason?.Total is null ? null : "the key's rules do not permit this now");
+        ?? (reason?.Total is null ? null : "the key's rules do not permit this");
 
     // Records compare lists by reference, so an unchanged list must stay the same object.
     private static IReadOnlyList<T> RedactEach<T>(IReadOnlyList<T> items, Func<T, T> redact)

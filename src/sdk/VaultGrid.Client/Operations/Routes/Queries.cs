@@ -55,6 +55,11 @@ internal static class Queries
                         Awaits = text,
                     }
                     : Invalid("awaits is an administrator's identity, such as vaultgrid://admin/1, or 'anybody'")
+        )
+        .WithOptional(
+            "changes",
+            query => query.Changes?.ToString(),
+            (query, text) => Hash256.TryParse(text, out var key) ? query with { Changes = key } : Invalid("changes is a key hash")
         );
 
     // The grid checks states, types and names, for callers of its grains too.

@@ -34,6 +34,7 @@ internal static class DepositOperations
         Route = Get("/wallet/accounts/{account}/deposits", Ids.Account.And(DepositQueries.Deposits)),
         Needs = call => new OnAccount(Right.See, call.Account),
         Call = (grid, call, cancel) => grid.Wallet.ListDepositsAsync(call.Account, call.Query, cancel),
+        IsOpenToAdmins = true,
     };
 
     public static readonly Operation<string, WatchStatus> GetWatch = new(Group)
@@ -42,6 +43,7 @@ internal static class DepositOperations
         Route = Get("/wallet/accounts/{account}/watch", Ids.Account),
         Needs = account => new OnAccount(Right.See, account),
         Call = (grid, account, cancel) => grid.Wallet.GetWatchAsync(account, cancel),
+        IsOpenToAdmins = true,
     };
 
     // A rescan costs calls at the nodes for each of its blocks.

@@ -4,7 +4,7 @@ using static VaultGrid.Client.Operations.Route;
 
 namespace VaultGrid.Client.Operations;
 
-/// <summary><c>/v1/expiries</c> and <c>/v1/certificates</c></summary>
+/// <summary><c>/v1/expiries</c>, <c>/v1/certificates</c> and <c>/v1/revoked-administrators</c></summary>
 internal static class ExpiryOperations
 {
     public static readonly OperationGroup Group = new("expiries");
@@ -34,6 +34,16 @@ internal static class ExpiryOperations
         Needs = _ => SeeOnAnswer,
         Call = (grid, key, cancel) => grid.GetCertificateAsync(key, cancel),
         Audience = Audience.ClientsAndRelays,
+        IsOpenToAdmins = true,
+    };
+
+    // Revocation lists are public.
+    public static readonly Operation<Done, Page<RevokedAdmin>> ListRevokedAdmins = new(Group)
+    {
+        Summary = "The administrators' keys that the grid knows to have no certificate left.",
+        Route = Get("/revoked-administrators"),
+        Needs = _ => new AnyCaller(),
+        Call = (grid, _, cancel) => grid.ListRevokedAdminsAsync(cancel),
         IsOpenToAdmins = true,
     };
 }

@@ -4,7 +4,7 @@ using static VaultGrid.Client.Operations.Route;
 
 namespace VaultGrid.Client.Operations;
 
-/// <summary>An account's reconciliations, below <c>/v1/wallet/accounts</c></summary>
+/// <summary>An account's reconciliations and what else its statement needs, below <c>/v1/wallet/accounts</c></summary>
 internal static class ReconciliationOperations
 {
     public static readonly OperationGroup Group = new("reconciliations");
@@ -24,5 +24,33 @@ internal static class ReconciliationOperations
         Route = Get("/wallet/accounts/{account}/reconciliations", Ids.Account.And(Queries.Page)),
         Needs = call => new OnAccount(Right.See, call.Account),
         Call = (grid, call, cancel) => grid.Wallet.ListReconciliationsAsync(call.Account, call.Page, cancel),
+        IsOpenToAdmins = true,
+    };
+
+    public static readonly Operation<(string Account, PageQuery Page), Page<PaymentStatus>> ListAddressPayments = new(Group)
+    {
+        Summary = "The payments that an account's deposit addresses have made, by page: sweeps and returns.",
+        Route = Get("/wallet/accounts/{account}/address-payments", Ids.Account.And(Queries.Page)),
+        Needs = call => new OnAccount(Right.See, call.Account),
+        Call = (grid, call, cancel) => grid.Wallet.ListAddressPaymentsAsync(call.Account, call.Page, cancel),
+        IsOpenToAdmins = true,
+    };
+
+    public static readonly Operation<(string Account, PageQuery Page), Page<DepositStatus>> ListInternalTransfers = new(Group)
+    {
+        Summary = "What came to an account's addresses as gas, sweep or change, by page. Credit none of it.",
+        Route = Get("/wallet/accounts/{account}/internal-transfers", Ids.Account.And(Queries.Page)),
+        Needs = call => new OnAccount(Right.See, call.Account),
+        Call = (grid, call, cancel) => grid.Wallet.ListInternalTransfersAsync(call.Account, call.Page, cancel),
+        IsOpenToAdmins = true,
+    };
+
+    public static readonly Operation<(string Account, PageQuery Page), Page<PricePeriod>> ListPrices = new(Group)
+    {
+        Summary = "The prices that the policy of an account's key has had, by page and oldest first.",
+        Route = Get("/wallet/accounts/{account}/prices", Ids.Account.And(Queries.Page)),
+        Needs = call => new OnAccount(Right.See, call.Account),
+        Call = (grid, call, cancel) => grid.Wallet.ListPricesAsync(call.Account, call.Page, cancel),
+        IsOpenToAdmins = true,
     };
 }

@@ -33,7 +33,7 @@ internal static class ScreeningOperations
     // A verdict counts by its signature, whoever brings it.
     public static readonly Operation<(ClusterId Cluster, Hash256 Key, ScreeningVerdict Body), ScreeningStatus> AddVerdict = new(Group)
     {
-        Summary = "Brings a screener's or reviewer's verdict, or an administrator's release of a held deposit.",
+        Summary = "Brings a screener's or reviewer's verdict, or an administrator's release or block of a held deposit.",
         Route = IdempotentPost("/clusters/{cluster}/screenings/{key}/verdicts", Ids.Cluster.And(Ids.KeyHash, Body<ScreeningVerdict>())),
         Needs = call => new OnKey(Right.See, call.Cluster, call.Key),
         Call = (grid, call, cancel) => grid.Wallet.AddVerdictAsync(call.Cluster, call.Key, call.Body, cancel),

@@ -19,6 +19,7 @@ internal static class WalletOperations
         Route = Get("/wallet/chains"),
         Needs = _ => new SeeAnything("any cluster"),
         Call = (grid, _, cancel) => grid.Wallet.ListChainsAsync(cancel),
+        IsOpenToAdmins = true,
     };
 
     public static readonly Operation<ChainCheckOrder, ChainCheck> CheckWalletChain = new(Group)
@@ -37,6 +38,7 @@ internal static class WalletOperations
         Route = Get("/wallet/accounts", Queries.Page),
         Needs = _ => SeeOnAnswer,
         Call = (grid, page, cancel) => grid.Wallet.ListAccountsAsync(page, cancel),
+        IsOpenToAdmins = true,
     };
 
     public static readonly Operation<AccountOpening, WalletAccountStatus> OpenWalletAccount = new(Group)
@@ -55,6 +57,7 @@ internal static class WalletOperations
         Route = Get("/wallet/accounts/{account}", Ids.Account),
         Needs = account => new OnAccount(Right.See, account),
         Call = (grid, account, cancel) => grid.Wallet.GetAccountAsync(account, cancel),
+        IsOpenToAdmins = true,
     };
 
     public static readonly Operation<string, Page<AssetBalance>> GetBalances = new(Group)
@@ -63,6 +66,7 @@ internal static class WalletOperations
         Route = Get("/wallet/accounts/{account}/balances", Ids.Account),
         Needs = account => new OnAccount(Right.See, account),
         Call = (grid, account, cancel) => grid.Wallet.GetBalancesAsync(account, cancel),
+        IsOpenToAdmins = true,
     };
 
     public static readonly Operation<string, Page<BookEntry>> GetAddressBook = new(Group)
@@ -112,6 +116,7 @@ internal static class WalletOperations
         Route = Get("/wallet/accounts/{account}/ledger", Ids.Account),
         Needs = account => new OnAccount(Right.See, account),
         Call = (grid, account, cancel) => grid.Wallet.GetLedgerAsync(account, cancel),
+        IsOpenToAdmins = true,
     };
 
     public static readonly Operation<WalletRepairOrder, WalletRepairStatus> RepairWallet = new(Group)
@@ -137,6 +142,7 @@ internal static class WalletOperations
         Needs = call => new OnAccount(Pay, call.Account),
         PaymentStep = PaymentStep.Order,
         Call = (grid, call, cancel) => grid.Wallet.SendAsync(call.Account, call.Body, cancel),
+        IsOpenToAdmins = true,
     };
 
     public static readonly Operation<(string Account, PageQuery Page), Page<PaymentStatus>> ListPayments = new(Group)
@@ -145,6 +151,7 @@ internal static class WalletOperations
         Route = Get("/wallet/accounts/{account}/payments", Ids.Account.And(Queries.Payments)),
         Needs = call => new OnAccount(Right.See, call.Account),
         Call = (grid, call, cancel) => grid.Wallet.ListPaymentsAsync(call.Account, call.Page, cancel),
+        IsOpenToAdmins = true,
     };
 
     public static readonly Operation<(string Account, string Payment), PaymentStatus> GetPayment = new(Group)
@@ -153,6 +160,7 @@ internal static class WalletOperations
         Route = Get("/wallet/accounts/{account}/payments/{payment}", Ids.Account.And(Ids.Payment)),
         Needs = call => new OnAccount(Right.See, call.Account),
         Call = (grid, call, cancel) => grid.Wallet.GetPaymentAsync(call.Account, call.Payment, cancel),
+        IsOpenToAdmins = true,
     };
 
     public static readonly Operation<(string Account, string Payment, SignedPayment Body), PaymentStatus> SubmitSignedPayment = new(Group)
@@ -198,6 +206,7 @@ internal static class WalletOperations
         Route = Get("/wallet/requests/{request}", Ids.Request),
         Needs = _ => SeeOnAnswer,
         Call = (grid, request, cancel) => grid.Wallet.FindPaymentAsync(request, cancel),
+        IsOpenToAdmins = true,
     };
 
     private static RightsScope ScopeOf(AccountOpening opening) =>

@@ -30,4 +30,14 @@ public interface IReconciliationStore
         ulong throughBlock,
         CancellationToken cancellationToken
     );
+
+    /// <summary>
+    /// The payments of an account's deposit addresses that follow one of them, by account and number. They have no bytes.
+    /// </summary>
+    Task<IReadOnlyList<Payment>> ListAddressPaymentsAsync(
+        string account,
+        (string Account, long Number) after,
+        int limit,
+        CancellationToken cancellationToken
+    );
 }

@@ -101,7 +101,7 @@ internal sealed class SigningResults(WalletSigningRequests requests, IChainAccou
     private Task<Payment> VerifyAndRecordSignatureAsync(Payment payment, PaymentVersion version, RequestReport report)
     {
         if (onChain.Verify(version, SignedTransactionOf(version, report).Span) is { } signed)
-            return RecordSignatureAsync(payment, signed);
+            return RecordSignatureAsync(payment, report.Approvers.IsEmpty ? signed : signed with { Approvers = report.Approvers });
         return state.ChangeAsync(payment.Id, current =>
             current.Without(version, $"request {report.RequestId} did not sign this transaction")
         );

@@ -189,7 +189,7 @@ internal sealed class PaymentBuilder(
                 ? []
                 : [$"{unlisted} is not in the address book", .. Lookalikes.Of(reading, terms.Rules!.Addresses)];
         if (doubts.Length > 0 && !order.Unlisted)
-            return new Refusal(RefusalCode.WalletPayee, string.Join("; ", doubts));
+            return WalletRefusals.Unlisted(doubts);
         if (terms.CheckPolicy(reading, now) is { } unpermitted)
             return unpermitted;
         if (order.FeeCeiling is null)

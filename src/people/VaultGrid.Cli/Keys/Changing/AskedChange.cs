@@ -1,0 +1,53 @@
+using VaultGrid.Client;
+
+namespace VaultGrid.Cli.Keys;
+
+/// <summary>A filed change of a key's policy. Its documents are bound to its hash; <see cref="Status"/> is the grid's word.</summary>
+/// <param name="Status">Where it stands.</param>
+/// <param name="Request">The request.</param>
+/// <param name="Next">The policy that it asks for.</param>
+/// <param name="Edit">What it changes; null where that is more than routine, or the policy before is unknown.</param>
+internal sealed record AskedChange(RequestStatus Status, ChangePolicyRequest Request, KeyPolicy Next, PolicyEdit? Edit)
+{
+    private const int MaxKept = 1024;
+
+    // Pages ask every few seconds, and the bytes of a request never change.
+    private static readonly RecentlyUsed<Hash256, AskedChange> Known = new(MaxKept);
+
+    public bool IsOpen => Status.State == "open";
+
+    public string Title => Edit?.Title ?? "Change the policy";
+
+    /// <summary>Null where the grid shows no change under a listed hash.</summary>
+    public static async Task<Outcome<AskedChange>?> FetchAsync(Invocation run, RequestStatus listed, KeyPolicy inForce)
+    {
+        if (Known.TryFind(listed.Hash, out var known))
+            return known with { Status = listed };
+        if (!(await run.Grid.GetRequestAsync(listed.RequestId, run.Cancellation)).Is(out var filed, out var refusal))
+            return refusal;
+        if (
+            !RequestDocument.Parse((filed.Request ?? default).Span).Is(out var document, out _)
+            || document.Hash != listed.Hash
+            || document.Request is not ChangePolicyRequest request
+            || PolicyOf(request.NextPolicy, [filed.Document ?? default]) is not { } next
+        )
+            return null;
+        if (PolicyOf(request.Replaces, [inForce.ToUtf8(), .. filed.InForce ?? []]) is not { } before)
+            return new AskedChange(listed, request, next, Edit: null);
+        return Known.GetOrAdd(listed.Hash, new AskedChange(listed, request, next, PolicyEdit.Between(before, next))) with
+        {
+            Status = listed,
+        };
+    }
+
+    /// <summary>True for one change that was filed for several places in the queue, and for the request itself.</summary>
+    public bool IsTwinOf(AskedChange other) =>
+        Request.Id == other.Request.Id
+        || (Edit?.IsSameAs(other.Edit) is true && (Request.Purpose, Request.Expires) == (other.Request.Purpose, other.Request.Expires));
+
+    private static KeyPolicy? PolicyOf(Hash256 hash, IEnumerable<ReadOnlyMemory<byte>> documents) =>
+        documents
+            .Where(utf8 => Hash256.Of("policy", utf8.Span) == hash)
+            .Select(utf8 => KeyPolicy.Parse(utf8.Span).Is(out var policy, out _) ? policy : null)
+            .FirstOrDefault();
+}

@@ -1,0 +1,69 @@
+namespace VaultGrid.Simulation;
+
+/// <summary>Changes that are open at once, and that the grid executes by itself. People approve them in any order, or reject one.</summary>
+internal sealed class QueuedChanges(KeptKey key, Estate estate)
+{
+    private const int Length = 3;
+
+    private readonly List<(RequestId Id, KeyPolicy Next)> _filed = [];
+
+    private IVaultGrid Grid => estate.Home.Grid;
+
+    /// <summary>Files changes that build on each other, and a rival of the first. The last to be decided may be left open.</summary>
+    public async Task QueueAsync(Scene scene, Dice dice)
+    {
+        var (inForce, holders) = await key.DescribeAsync(estate.Home);
+        var changes = new List<(RequestId Id, KeyPolicy Next)>();
+        for (var basis = inForce; changes.Count < Length; basis = changes[^1].Next)
+            changes.Add(await FileAsync(basis, PolicyChanges.NextPrice(scene, basis), holders));
+        if (dice.OneIn(3))
+            changes.Add(await FileAsync(inForce, PolicyChanges.NextPrice(scene, inForce, markup: 100), holders));
+
+        foreach (var change in changes.OrderBy(_ => dice.Below(1000)).Skip(dice.Below(2)).ToList())
+            await (dice.OneIn(6) ? RejectAsync(change.Id) : ApproveAsync(change));
+    }
+
+    /// <summary>Approves what is still open, and sets back until each change is in force or says why it isn't.</summary>
+    public async Task DemandEndedAsync()
+    {
+        foreach (var change in _filed)
+        {
+            var found = await Grid.GetRequestAsync(change.Id, default);
+            if (found.Refusal?.Code == RefusalCode.RequestUnknown && estate.HasForgotten)
+                continue;
+            var status = await Task.FromResult(found).OrSetback();
+            if (status.State == "open")
+            {
+                await ApproveAsync(change);
+                throw new SetbackException($"the change to policy {change.Next.Number} is open: {status.Refusal?.Detail}");
+            }
+
+            var isTrue =
+                status.State == "done" ? estate.Judge.Order.PinnablePolicies.Contains(change.Next.Hash()) : status.Refusal is not null;
+            Setbacks.Unless(isTrue, $"the change to policy {change.Next.Number} is called {status.State}");
+        }
+    }
+
+    private async Task<(RequestId Id, KeyPolicy Next)> FileAsync(KeyPolicy basis, Outcome<KeyPolicy> change, IReadOnlyList<NodeId> holders)
+    {
+        var next = await Task.FromResult(change).OrSetback();
+        var request = RequestDocument.Of(Administrators.For(estate.Admins.Papers.ChangePolicy(key.Key, basis, next), holders));
+        await Grid.SubmitAsync(new RequestSubmission(request.Utf8, next.ToUtf8()) { ExecuteWhenApproved = true }, default).OrSetback();
+        _filed.Add((request.Request.Id, next));
+        return _filed[^1];
+    }
+
+    // Only from here on may it be in force, so a change that another's approval enacts breaks a promise.
+    private async Task ApproveAsync((RequestId Id, KeyPolicy Next) change)
+    {
+        estate.Judge.Order.Executing(change.Next);
+        _ = await estate.Admins.ApproveAsync(estate.Home, change.Id).WhyNot();
+    }
+
+    private async Task RejectAsync(RequestId id)
+    {
+        var filed = await Grid.GetRequestAsync(id, default).OrSetback();
+        foreach (var no in estate.Admins.Papers.Admins.Take(2).Select(admin => admin.Reject(filed.Hash)))
+            _ = await Grid.RejectAsync(id, new(no.Certificate, no.Signature, Rejections.Reason), default);
+    }
+}
