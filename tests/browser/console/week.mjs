@@ -45,7 +45,7 @@ step('three changes are open at once, and all take effect in whatever order they
   await askRemoval(PAYEE, 'it was robbed');
 
   await visit(ben);
-  assert.equal(await main.locator('.needs li').count(), 3);
+  assert.equal(await main.locator('.needs li', { hasText: 'for the key desk' }).count(), 3);
   await inspectLayout('week-inbox');
   await benApproves('Add 20 payees');
   await sees('Approving this approves none of that');

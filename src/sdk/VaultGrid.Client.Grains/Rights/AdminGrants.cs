@@ -31,7 +31,6 @@ internal sealed class AdminGrants(IGrainFactory grains, GrainVaultGrid grid, Cer
     private async Task<Outcome<List<PlacedKey>>> KeysAsync(Requirement needs) =>
         needs switch
         {
-            Requirement.AnyCaller => new List<PlacedKey>(),
             Requirement.OnSharedKey(_, var key) => await OneAsync(key, null).ConfigureAwait(false),
             Requirement.OnKey(_, var cluster, var key) => await OneAsync(key, cluster).ConfigureAwait(false),
             Requirement.OnRequest(_, var bytes, _) => RecentRequests.Read(bytes.Span).Is(out var document, out _)

@@ -87,7 +87,7 @@ public static class RoutineChanges
     private static Outcome<PolicyRules> Repeat(PolicyRules rules, PolicyEdit edit)
     {
         var listed = rules.Addresses.Except(edit.Removed).Union(edit.Added).ToList();
-        if (edit.Added.FirstOrDefault(named => IsName(named.List, rules) && IsTaken(named, listed)) is { } taken)
+        if (edit.Added.Where(named => IsName(named.List, rules) && IsTaken(named, listed)).ToList() is [var taken, ..])
             return NameTaken(taken.List);
         return CheckNoListEmptied(rules, listed) ?? rules.With(listed, edit.Prices.UnionBy(rules.Prices, price => price.Symbol));
     }

@@ -2,7 +2,7 @@
 import { withCents } from '../ui/amounts.js';
 import { button, field, input } from '../ui/controls.js';
 import { h } from '../ui/dom.js';
-import { aside, card, row, spread } from '../ui/layout.js';
+import { aside, card, row } from '../ui/layout.js';
 import { right, table } from '../ui/table.js';
 import { address, said } from '../ui/text.js';
 import { amountInput } from '../wallet/ordering.js';
@@ -58,8 +58,11 @@ export function payeeCard(key) {
     ],
     Action: right(payee => button('Remove', () => removePayee(key, payee))),
   };
-  const top = spread(h('h2', {}, 'Payees'), row(button('Add a payee', () => addPayee(key)), button('Add from a file', () => addPayees(key))));
-  return key.payees && h('section', { class: 'card' }, top, table('Payees', key.payees, columns, 'The policy lists no payee.'));
+  const adding = row(
+    button('Add a payee', () => addPayee(key)),
+    button('Add from a file', () => addPayees(key)),
+  );
+  return key.payees && card('Payees', adding, table('Payees', key.payees, columns, 'The policy lists no payee.'));
 }
 
 export function priceCard(key) {

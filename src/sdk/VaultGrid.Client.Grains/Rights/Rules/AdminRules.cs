@@ -9,7 +9,7 @@ namespace VaultGrid.Client.Grains;
 /// </summary>
 internal sealed class AdminRules(GrainVaultGrid grid, CertificateIdentity admin, CancellationToken cancellation)
 {
-    private static readonly IOperation[] Personal =
+    private static readonly IOperation[] WithoutGrants =
     [
         RequestOperations.ListRequests,
         RequestOperations.GetRequest,
@@ -17,6 +17,7 @@ internal sealed class AdminRules(GrainVaultGrid grid, CertificateIdentity admin,
         RequestOperations.RejectRequest,
         ExpiryOperations.GetCertificate,
         ExpiryOperations.ReportCertificates,
+        ExpiryOperations.ListRevokedAdmins,
     ];
 
     /// <summary><paramref name="byGrants"/> checks the call like a client's, under <see cref="AdminGrants"/>.</summary>
@@ -30,7 +31,7 @@ internal sealed class AdminRules(GrainVaultGrid grid, CertificateIdentity admin,
     {
         if (!operation.IsOpenToAdmins)
             return Refused();
-        if (!Personal.Contains(operation) || arguments is RequestQuery { Awaits: null })
+        if (!WithoutGrants.Contains(operation) || arguments is RequestQuery { Awaits: null })
             return await byGrants().ConfigureAwait(false);
         if (ReferenceEquals(operation, ExpiryOperations.GetCertificate) && arguments is Hash256 key)
             return (await OwnCertificateAsync(key).ConfigureAwait(false)).Then<TAnswer>(newest => (TAnswer)(object)newest);
@@ -51,6 +52,9 @@ internal sealed class AdminRules(GrainVaultGrid grid, CertificateIdentity admin,
         {
             RequestQuery query when query.Awaits == admin.Uri => null,
             CertificateReport report when ExpiryRules.IsOwn(report, admin) => null,
+
+            // Revocation lists are public.
+            Done => null,
 
             // Reading it is the check.
             RequestId => null,
