@@ -49,6 +49,7 @@ step('three changes are open at once, and all take effect in whatever order they
   await inspectLayout('week-inbox');
   await benApproves('Add 20 payees');
   await sees('Approving this approves none of that');
+  assert.equal(await main.locator('.differences p').count(), PAYEES.length);
   await inspectLayout('week-waiting');
   await benApproves('Set the price of ETH to 3100 USD');
   await isDone(payees);

@@ -51,7 +51,7 @@ public static class RequestHeadline
             ImportKeyRequest import => $"Hand a private key over to the new shared key {import.KeyId}",
             ChangePolicyRequest change => EditOf(change, document, policy) switch
             {
-                { Title: { } title, Lifted: [] } => $"{title}, for {key}",
+                { Title: { } title, Lifted: [] } => $"{title} for {key}",
                 { Title: { } title } => $"{title} of {key} in {clusters}",
                 _ => $"Change the policy of {key} in {clusters}",
             },

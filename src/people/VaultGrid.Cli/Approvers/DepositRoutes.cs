@@ -59,7 +59,7 @@ internal sealed class DepositRoutes
         var statement = VerdictStatement.For(_shown.Of(call), clears: releases, call.Now, reason).Qualified(measure, freeze);
         var key = await AdministeredKeys.OfRouteAsync(call);
 
-        var verdict = ScreeningVerdict.Of(statement, reason, call.Person.Der, call.Sign(statement.ToBytes())) with { Freeze = freeze };
+        var verdict = ScreeningVerdict.Of(statement, reason, call.Person.Der, call.Sign(statement.ToBytes())).Qualified(measure, freeze);
         run.Screen.Progress($"{call.Person.Identity} {(releases ? "released" : "blocked")} the deposit with the sheet {statement.Sheet}");
         return await run.Grid.Wallet.AddVerdictAsync(key.Cluster, key.Key, verdict, run.Cancellation).OrEnd();
     }

@@ -1,6 +1,6 @@
 namespace VaultGrid.Client;
 
-/// <summary>A screener's or reviewer's signed verdict on a sheet, or an administrator's release of a deposit.</summary>
+/// <summary>A screener's or reviewer's signed verdict on a sheet, or an administrator's release or block of a deposit.</summary>
 public sealed record ScreeningVerdict
 {
     /// <summary>The hash of the sheet.</summary>
@@ -35,6 +35,14 @@ public sealed record ScreeningVerdict
     /// <summary>What it signs, if it is about this sheet.</summary>
     public VerdictStatement StatementOn(Hash256 sheet) =>
         VerdictStatement.For(sheet, Clears, Time, Reason).Qualified(MeasureNames.Parse(Measure) ?? DepositMeasure.None, Freeze);
+
+    /// <summary>With what <see cref="VerdictStatement.Qualified"/> has added to its statement.</summary>
+    public ScreeningVerdict Qualified(DepositMeasure measure, Hash256? freeze) =>
+        this with
+        {
+            Measure = MeasureNames.Of(measure),
+            Freeze = freeze,
+        };
 
     /// <summary>What its signer did: <c>cleared</c>, <c>refused</c>, <c>blocked</c> or <c>froze</c>.</summary>
     public string Deed() =>

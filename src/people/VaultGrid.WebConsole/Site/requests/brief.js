@@ -65,9 +65,16 @@ function otherRequest({ headline }) {
   return h('div', { class: 'headline' }, title(prose(words.replace(/(?<=^Pay )[\d.]+/, grouped))));
 }
 
+/** One line for each address, behind all its lists: a payee's name is a list too. */
+function byAddress(entries) {
+  const groups = Map.groupBy(entries, entry => entry.slice(entry.indexOf(' ')));
+  return [...groups].map(([listed, same]) => same.map(entry => entry.split(' ')[0]).join(', ') + listed);
+}
+
 function difference(same) {
   const [{ kind, label }] = same;
-  const values = same.map(change => h('p', {}, said(change.value)));
+  const told = same.map(change => change.value);
+  const values = (label === 'listed address' ? byAddress(told) : told).map(value => h('p', {}, said(value)));
   return h('li', { class: DIFFERENCE_TONES[kind] }, h('strong', {}, capital(`${label} ${kind}`)), h('div', {}, values));
 }
 

@@ -11,7 +11,7 @@ export function qrCode(rows, label) {
   return svg(
     'svg',
     { class: 'qr-code', viewBox: `0 0 ${rows.length} ${rows.length}`, role: 'img', 'aria-label': label, 'shape-rendering': 'crispEdges' },
-    svg('rect', { width: rows.length, height: rows.length, fill: '#fff' }),
+    svg('path', { d: `M0 0h${rows.length}v${rows.length}H0z`, fill: '#fff' }),
     svg('path', { d: dark.join(''), fill: '#000' }),
   );
 }

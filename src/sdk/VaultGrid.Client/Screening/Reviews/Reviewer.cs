@@ -129,11 +129,7 @@ public sealed class Reviewer(IVaultGrid grid, TlsIdentity identity, ClusterId cl
             .For(status.Id, decision == ReviewDecision.Clear, Time.GetUtcNow(), reason)
             .Qualified(measure, status.Freeze);
         var signature = identity.SignStatement(statement.ToBytes(), out var signer);
-        var verdict = ScreeningVerdict.Of(statement, reason, signer.Der, signature) with
-        {
-            Measure = MeasureNames.Of(measure),
-            Freeze = status.Freeze,
-        };
+        var verdict = ScreeningVerdict.Of(statement, reason, signer.Der, signature).Qualified(measure, status.Freeze);
         if (
             !(await grid.Wallet.AddVerdictAsync(cluster, key, verdict, cancellationToken).ConfigureAwait(false)).Is(
                 out var after,
