@@ -11,7 +11,8 @@ public sealed class ChangeQueueTests(LyingGrid grid, RunningApprover approver) :
 {
     private const string Acme = "0x8617E340B3D01FA5F11F306F4090FD50E238070D",
         Other = "0x976EA74026E726554dB657fA54763abd0C3a0aa9",
-        Third = "0xde709f2102306220921060314715629080e2fb77";
+        Third = "0xde709f2102306220921060314715629080e2fb77",
+        Fourth = "0x52908400098527886E0F7030069857D2E4169EE7";
 
     [Fact]
     public async Task Terminal_and_browser_ask_for_the_same_policy_with_the_same_warnings()
@@ -107,6 +108,67 @@ public sealed class ChangeQueueTests(LyingGrid grid, RunningApprover approver) :
         Assert.Empty((await ReadAsync(price))["alternatives"]!.AsArray());
     }
 
+    [Fact]
+    public async Task Lift_waits_for_an_earlier_removal_and_a_removal_for_no_lift()
+    {
+        var key = await CreateAsync("thawed");
+        await approver.CallAsync($"{key}/freeze", new() { ["reason"] = "a leak" });
+        var removal = await AskAsync(key, "remove-payee", new() { ["address"] = Acme });
+        var lift = await AskAsync(key, "lift", []);
+        var later = await AskAsync(key, "remove-payee", new() { ["address"] = Fourth });
+
+        Assert.Equal($"{IdOf(removal)}", (string?)later["follows"]);
+        await ApproveAsync(lift);
+        await UntilAsync(key, "waiting", "waiting", "open");
+        await ApproveAsync(removal);
+        await UntilAsync(key, "open", "done", "done");
+    }
+
+    [Fact]
+    public async Task Removal_takes_its_payee_out_of_a_list_that_an_open_change_adds_it_to()
+    {
+        var key = await CreateAsync("listed");
+        var addition = await AskAsync(key, "add-payee", new() { ["address"] = Acme, ["list"] = "vip" });
+        var removal = await AskAsync(key, "remove-payee", new() { ["address"] = Acme });
+
+        await ApproveAsync(Assert.Single((await ReadAsync(removal))["alternatives"]!.AsArray())!);
+        await ApproveAsync(addition);
+
+        await UntilAsync(key, "done", "done");
+        Assert.DoesNotContain(Acme, (await approver.CallAsync(key))["payees"]!.ToJsonString(), StringComparison.OrdinalIgnoreCase);
+    }
+
+    [Fact]
+    public async Task Rejection_in_the_terminal_takes_back_the_approvals_of_all_places()
+    {
+        var key = await CreateAsync("regret");
+        await AskAsync(key, "price", Price("3100"));
+        var removal = await AskAsync(key, "remove-payee", new() { ["address"] = Acme });
+        var twin = (await ReadAsync(removal))["alternatives"]![0]!;
+        await approver.CallAsync($"requests/{IdOf(twin)}/approve", new() { ["hash"] = (string?)twin["hash"] });
+
+        await User.RunAsync($"vaultgrid reject {IdOf(removal)} --reason 'the wrong payee' --yes {As(1)}");
+
+        Assert.Equal("request.rejected", (await StatusAsync(twin)).Refusal?.Code);
+    }
+
+    [Fact]
+    public async Task Overtaken_price_is_not_offered_again_once_there_is_a_newer_one()
+    {
+        var key = await CreateAsync("stale");
+        await AskAsync(key, "price", Price("3100"));
+        await ApproveAsync(await AskAsync(key, "remove-payee", new() { ["address"] = Acme }));
+        await UntilAsync(key, "done", "overtaken");
+        Assert.True((bool?)(await approver.CallAsync($"{key}/changes"))[1]!["isLost"]);
+
+        await AskAsync(key, "price", Price("9000"));
+
+        Assert.False((bool?)(await approver.CallAsync($"{key}/changes"))[2]!["isLost"]);
+    }
+
+    private static string As(int admin) =>
+        $"--admin-cert \"$C/admin-{admin}.pem\" --admin-key \"$C/admin-{admin}.key\" --admin-passphrase-file \"$C/passphrase\"";
+
     private static JsonObject Price(string dollars) =>
         new()
         {
@@ -123,7 +185,10 @@ public sealed class ChangeQueueTests(LyingGrid grid, RunningApprover approver) :
             token eip155:1/coin ETH 18
             price ETH 3000 USD {DateTime.UtcNow:yyyy-MM-dd}
             list book {Acme}
+            list book {Fourth}
             list book {Other}
+            list vip {Other}
+            permit transfer to vip each 5000 USD fee 0.01 ETH
             permit transfer to book each 100 USD fee 0.01 ETH
             """;
         await File.WriteAllTextAsync(User.PathOf("rules.txt"), rules, Cancel);
@@ -147,8 +212,7 @@ public sealed class ChangeQueueTests(LyingGrid grid, RunningApprover approver) :
         Assert.Null(
             (string?)(await approver.CallAsync($"requests/{IdOf(filed)}/approve", new() { ["hash"] = (string?)filed["hash"] }))["code"]
         );
-        const string Second = "--admin-cert \"$C/admin-2.pem\" --admin-key \"$C/admin-2.key\" --admin-passphrase-file \"$C/passphrase\"";
-        await User.RunAsync($"vaultgrid approve {IdOf(filed)} --yes --hash {filed["hash"]} {Second}");
+        await User.RunAsync($"vaultgrid approve {IdOf(filed)} --yes --hash {filed["hash"]} {As(2)}");
     }
 
     /// <summary>Answers the policy that it asked for.</summary>
@@ -164,7 +228,10 @@ public sealed class ChangeQueueTests(LyingGrid grid, RunningApprover approver) :
     }
 
     private Task UntilAsync(string key, params string[] states) =>
-        Wait.UntilAsync($"the changes are {string.Join(", ", states)}", async () =>
-            (await approver.CallAsync($"{key}/changes")).AsArray().Select(change => (string?)change!["state"]).SequenceEqual(states)
-        );
+        Wait.WhileFaultyAsync($"the changes are {string.Join(", ", states)}", async () =>
+        {
+            var told = await approver.CallAsync($"{key}/changes");
+            Assert.True(told is JsonArray, told.ToJsonString());
+            return told.AsArray().Select(change => (string?)change!["state"]).SequenceEqual(states) ? null : told;
+        });
 }

@@ -11,7 +11,7 @@ vaultgrid() {
   case "$* " in
     *' --yes '* | *' --unsafe-fast-passphrase '*) ;;
     'approve '* | 'trust sign '* | 'key open '*.json' '*) set -- "$@" --yes ;;
-    'grid init '* | 'grid rebuild '* | 'node replace '*) set -- "$@" --yes ;&
+    'grid init '* | 'grid rebuild '* | 'grid replace-admin '* | 'node replace '*) set -- "$@" --yes ;&
     'ca init '* | 'ca issue '* | 'ca rotate '* | 'keygen '*) [ "${SOAK:-0}" = 1 ] || set -- "$@" --unsafe-fast-passphrase ;;
   esac
   if [[ " $* " == *' - '* || "$*" == */dev/fd/* || ! /dev/stdin -ef /dev/null ]]; then

@@ -17,6 +17,7 @@ public sealed class GuardedGridTests(GuardedGridTests.Customers customers) : ICl
         nameof(IVaultGrid.GetGridAsync),
         nameof(IVaultGrid.GetRightsAsync),
         nameof(IVaultGrid.GetAuthoritiesAsync),
+        nameof(IVaultGrid.ListRevokedAdminsAsync),
     ];
 
     private static CancellationToken Cancellation => VaultSite.Cancellation;
@@ -73,10 +74,10 @@ public sealed class GuardedGridTests(GuardedGridTests.Customers customers) : ICl
         }
 
         Assert.Equal(
-            "Approve Reject GetRequest ListKeys GetKey AttestNode GetClusterRecords GetNodeState VerifyBackup FreezeKey GetFreezes ListKeyLimits List Get GetEvidence GetSessionKey ListScreenings AddVerdict",
+            "Approve Reject GetRequest ListRequests ListKeys GetKey AttestNode GetClusterRecords GetNodeState VerifyBackup FreezeKey GetFreezes ListKeyLimits List Get GetEvidence GetSessionKey ListChains ListAccounts FindPayment ListScreenings AddVerdict",
             await OpenAsync("admin/1", RefusalCode.CallerRefused)
         );
-        Assert.Equal("", await OpenAsync("admin/9", RefusalCode.CallerRefused, RefusalCode.RequestUnknown));
+        Assert.Equal("ListAccounts FindPayment", await OpenAsync("admin/9", RefusalCode.CallerRefused, RefusalCode.RequestUnknown));
         var read = await Site.As("admin/1")
             .GetRequestAsync(RequestDocument.Parse(customers.Filed.Submission.Request.Span).Value.Request.Id, Cancellation);
         Assert.Equal(Site.Policy.ToUtf8(), Assert.Single(read.Value.InForce!).ToArray());
@@ -111,6 +112,22 @@ public sealed class GuardedGridTests(GuardedGridTests.Customers customers) : ICl
         );
         Assert.Equal(RefusalCode.CallerRefused, (await forwarded.SubmitAsync(change, Cancellation)).Code());
         Assert.Equal(RefusalCode.CallerRefused, (await forwarded.GetKeyAsync(Acme, policy.KeyId, Cancellation)).Code());
+    }
+
+    [Fact]
+    public async Task Refused_rejections_push_no_change_out_of_its_keys_queue()
+    {
+        var policy = Site.Admins.KeyPolicy("zeta");
+        var key = (await Site.Grid.GetKeyAsync(Acme, policy.KeyId, Cancellation)).Value.Key;
+        var next = policy with { Number = policy.Number + 1, Predecessor = policy.Hash() };
+        var change = Site.Admins.ChangePolicy(key, policy, next);
+        var unfiled = Site.Approved(change, next.ToUtf8()).Submission;
+        var unsigned = new RequestRejection(new byte[] { 1 }, new byte[] { 1 }, "no", unfiled.Request, unfiled.Document);
+
+        Assert.NotNull((await Site.As("admin/9").RejectAsync(change.Id, unsigned, Cancellation)).Refusal);
+
+        var queue = await Site.Grains.GetGrain<IKeyChangesGrain>($"{key}").ListAsync(Cancellation);
+        Assert.DoesNotContain(queue.Changes, listed => listed.Request == change.Id);
     }
 
     [Fact]

@@ -45,6 +45,10 @@ public sealed record ListedPayee(string Address, string? Name, IReadOnlyList<str
     /// <summary>True where a rule names a list.</summary>
     public static bool IsNamedByRule(PolicyRules? rules, string list) => rules is not null && rules.Rules.Any(rule => rule.Names(list));
 
+    /// <summary>True where a rule forbids payments to a list.</summary>
+    public static bool IsForbidden(PolicyRules? rules, string list) =>
+        rules is not null && rules.Rules.Any(rule => rule.Forbids && rule.Names(list));
+
     /// <summary>Such as <c>supplier (0x8617…070D)</c>, with the whole address.</summary>
     public override string ToString() => Name is null ? Address : $"{Name} ({Address})";
 

@@ -11,11 +11,15 @@ public sealed class PolicyEdit
     private readonly KeyPolicy _before;
     private readonly KeyPolicy _after;
 
+    // The addresses that are no payees any more. Repeated for another policy, they leave the lists that they have joined there too.
+    private readonly HashSet<string> _gone;
+
     private PolicyEdit(KeyPolicy before, KeyPolicy after)
     {
         (_before, _after) = (before, after);
         Added = [.. AddressesOf(after).Except(AddressesOf(before))];
         Removed = [.. AddressesOf(before).Except(AddressesOf(after))];
+        _gone = [.. PayeesOf(before).Except(PayeesOf(after))];
         Prices = [.. PricesOf(after).Except(PricesOf(before))];
         Enrolled = [.. after.OwnPasskeys.Except(before.OwnPasskeys)];
         Withdrawn = [.. before.OwnPasskeys.Except(after.OwnPasskeys)];
@@ -43,24 +47,44 @@ public sealed class PolicyEdit
     /// <summary>False where the change ends all signing requests that are open.</summary>
     public bool KeepsRequests => !_after.Kept.IsEmpty;
 
-    /// <summary>True for a removal or a lift, which waits behind no other change.</summary>
-    public bool IsUrgent => Added.IsEmpty && Prices.IsEmpty && Enrolled.IsEmpty;
+    /// <summary>Which open changes it may overtake.</summary>
+    public EditUrgency Urgency =>
+        this switch
+        {
+            not { Added: [], Prices: [], Enrolled: [] } => EditUrgency.None,
+            _ when Removed.Any(entry => ListedPayee.IsForbidden(_before.Rules, entry.List)) => EditUrgency.None,
+            { Lifted: [] } => EditUrgency.Removal,
+            _ => EditUrgency.Lift,
+        };
 
-    /// <summary>Such as <c>Add the payee acme</c>. Null for a change of several kinds, since nothing may hide behind a title.</summary>
+    /// <summary>Such as <c>Add the payee acme</c>. Null for a change that does more, since nothing may hide behind a title.</summary>
     public string? Title =>
         (Added, Removed, Prices, Enrolled, Withdrawn, Lifted) switch
         {
+            ([], [], [], [], [var phone], []) => $"Remove a phone of {_before.Named(phone.Identity)}",
+            _ when !KeepsRequests => null,
             (not [], [], [], [], [], []) => $"Add {Payees(Added, _after, "to")}",
             ([], not [], [], [], [], []) => $"Remove {Payees(Removed, _before, "from")}",
             ([], [], [var price], [], [], []) => $"Set the price of {price.Symbol} to {price.Worth}",
             ([], [], not [], [], [], []) => $"Set the prices of {string.Join(", ", Prices.Select(price => price.Symbol))}",
             ([], [], [], [var phone], [], []) => $"Enrol a phone of {_after.Named(phone.Identity)}",
-            ([], [], [], [], [var phone], []) => $"Remove a phone of {_before.Named(phone.Identity)}",
             ([], [], [], [], [], [_]) => "Lift a freeze",
             _ => null,
         };
 
-    private IEnumerable<object> Parts => [.. Added, "", .. Removed, .. Prices, .. Enrolled, "", .. Withdrawn, .. Lifted, KeepsRequests];
+    private IEnumerable<object> Parts =>
+        [
+            .. Added,
+            "",
+            .. _gone.Order(StringComparer.Ordinal),
+            .. Removed.Where(entry => !IsGone(entry, _before)),
+            .. Prices,
+            .. Enrolled,
+            "",
+            .. Withdrawn,
+            .. Lifted,
+            KeepsRequests,
+        ];
 
     /// <summary>What makes one policy of the other; null where that is nothing, or more than routine.</summary>
     public static PolicyEdit? Between(KeyPolicy before, KeyPolicy after)
@@ -76,12 +100,27 @@ public sealed class PolicyEdit
     /// <summary>True where both do the same, each to its own policy.</summary>
     public bool IsSameAs(PolicyEdit? other) => other is not null && Parts.SequenceEqual(other.Parts);
 
+    /// <summary>True where nobody wants an earlier change any more: this is the same, or has newer prices for its tokens.</summary>
+    public bool Replaces(PolicyEdit earlier) =>
+        IsSameAs(earlier)
+        || (
+            earlier is { Added: [], Removed: [], Prices: not [] }
+            && !earlier.Prices.ExceptBy(Prices.Select(price => price.Symbol), price => price.Symbol).Any()
+        );
+
+    /// <summary>The entries that a policy's lists lose by this change.</summary>
+    public IEnumerable<NamedAddress> RemovedFrom(KeyPolicy policy)
+    {
+        ArgumentNullException.ThrowIfNull(policy);
+        return AddressesOf(policy).Where(entry => IsGone(entry, policy)).Union(AddressesOf(policy).Intersect(Removed));
+    }
+
     /// <summary>True where a policy is as this change would leave it.</summary>
     public bool IsIn(KeyPolicy policy)
     {
         ArgumentNullException.ThrowIfNull(policy);
         return !Added.Except(AddressesOf(policy)).Any()
-            && !Removed.Intersect(AddressesOf(policy)).Any()
+            && !RemovedFrom(policy).Any()
             && Prices.All(PricesOf(policy).Contains)
             && Enrolled.All(policy.OwnPasskeys.Contains)
             && !Withdrawn.Any(policy.OwnPasskeys.Contains)
@@ -90,7 +129,16 @@ public sealed class PolicyEdit
 
     private static ImmutableArray<NamedAddress> AddressesOf(KeyPolicy policy) => policy.Rules?.Addresses ?? [];
 
+    private static IEnumerable<string> PayeesOf(KeyPolicy policy) =>
+        AddressesOf(policy)
+            .GroupBy(entry => entry.List)
+            .Where(list => !ListedPayee.IsForbidden(policy.Rules, list.Key))
+            .SelectMany(list => list, (_, entry) => entry.Address);
+
     private static ImmutableArray<PolicyPrice> PricesOf(KeyPolicy policy) => policy.Rules?.Prices ?? [];
+
+    private bool IsGone(NamedAddress entry, KeyPolicy policy) =>
+        _gone.Contains(entry.Address) && !ListedPayee.IsForbidden(policy.Rules, entry.List);
 
     private string Payees(ImmutableArray<NamedAddress> entries, KeyPolicy listing, string preposition)
     {
@@ -98,14 +146,14 @@ public sealed class PolicyEdit
         var addresses = entries.Select(entry => entry.Address).ToHashSet();
         var payees = ListedPayee.AllOf(rules).Where(payee => addresses.Contains(payee.Address)).ToList();
 
-        // The book goes without saying, unless the payee stays in another list.
-        var stays = Removed.Length > 0 && AddressesOf(_after).Any(entry => addresses.Contains(entry.Address));
+        // A new payee's name and the book go without saying, and so do the lists of one who leaves all.
         var lists = entries
+            .Where(entry => !IsGone(entry, listing))
             .Select(entry => entry.List)
             .Distinct()
-            .Where(list => list == ListedPayee.Book ? stays : stays || ListedPayee.IsNamedByRule(rules, list))
+            .Where(list => Removed is not [] || (list != ListedPayee.Book && ListedPayee.IsNamedByRule(rules, list)))
             .ToList();
-        var noun = lists.Exists(list => rules.Rules.Any(rule => rule.Forbids && rule.Names(list))) ? "forbidden account" : "payee";
+        var noun = lists.Exists(list => ListedPayee.IsForbidden(rules, list)) ? "forbidden account" : "payee";
         var who = payees is [var only] ? $"the {noun} {only.Name ?? only.Address}" : BriefText.Count(payees.Count, noun);
         return lists is [] ? who : $"{who} {preposition} the list {string.Join(" and ", lists)}";
     }

@@ -8,7 +8,6 @@ internal sealed class RequestFiling(
     IGrainFactory grains,
     RequestExecutors executors,
     LapsedApprovals lapsed,
-    ChangeQueue changes,
     RightsView rights,
     TimeProvider time
 )
@@ -33,8 +32,6 @@ internal sealed class RequestFiling(
             return new Refusal(RefusalCode.RequestMalformed, "the request has another id than the one it was filed under");
         if (!(await NewReportAsync(document, command, cancellationToken)).Is(out var report, out refusal))
             return refusal;
-
-        await changes.AddAsync(document.Request, cancellationToken);
 
         // Whose request it is does not change when its clusters are assigned to others later.
         var customers = await CustomersAsync(stored.Clusters, cancellationToken);

@@ -1,11 +1,17 @@
 namespace VaultGrid.Grains.Approvals;
 
 /// <summary>Reads requests without their grains.</summary>
-internal sealed class RequestReader(RequestRecords records, LapsedApprovals lapsed, ApprovalInstruments instruments, TimeProvider time)
+internal sealed class RequestReader(
+    RequestRecords records,
+    LapsedApprovals lapsed,
+    ChangeQueue changes,
+    ApprovalInstruments instruments,
+    TimeProvider time
+)
 {
     /// <summary>Reads a request's record, for one command.</summary>
     public async ValueTask<StoredRequest> OpenAsync(RequestId request, CancellationToken cancellationToken) =>
-        new(request, await FindAsync(request, cancellationToken), records, instruments, time);
+        new(request, await FindAsync(request, cancellationToken), records, changes, instruments, time);
 
     /// <summary>A request's record: while it is open, with the approvals that still count; afterwards as it ended.</summary>
     public async ValueTask<RequestRecord> FindAsync(RequestId request, CancellationToken cancellationToken)

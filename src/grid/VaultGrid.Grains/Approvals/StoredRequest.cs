@@ -9,6 +9,7 @@ internal sealed class StoredRequest(
     RequestId id,
     RequestRecord found,
     RequestRecords records,
+    ChangeQueue changes,
     ApprovalInstruments instruments,
     TimeProvider time
 ) : ITriedNode
@@ -71,6 +72,8 @@ internal sealed class StoredRequest(
     )
     {
         var isNew = Report is null;
+        if (isNew)
+            await changes.AddAsync(Request, CancellationToken.None);
         var next = Record with { Report = report, Approvals = approvals ?? Approvals };
         Record = await records.SaveAsync(next with { Events = RequestEvents.Of(Record, next, completes) });
         if (isNew)

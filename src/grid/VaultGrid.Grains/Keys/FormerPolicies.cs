@@ -11,7 +11,7 @@ internal static class FormerPolicies
     public static async Task KeepReplacedPolicyAsync(this IGrainFactory grains, Hash256 key, ReadOnlyMemory<byte> document)
     {
         await grains.KeepFormerPolicyAsync(document);
-        if (KeyPolicy.Parse(document.Span).Is(out var policy, out _) && policy.Rules is { Prices.IsEmpty: false })
+        if (KeyPolicy.Parse(document.Span).Refusal is null)
             await grains.GetGrain<IPriceHistoryGrain>(key.ToString()).EndAsync(new PolicyNews(document), CancellationToken.None);
     }
 

@@ -7,6 +7,8 @@ namespace VaultGrid.Cli.Approvers;
 /// <summary>Finds the keys that a person administers, and verifies them against the pins.</summary>
 internal static class AdministeredKeys
 {
+    private const int MaxTries = 3;
+
     /// <summary>The key that the route names, if its policy lists the caller.</summary>
     public static async Task<NamedKey> OfRouteAsync(ApproverCall call) =>
         CheckListed(await FindAsync(call.Run, HashOfRoute(call)), call.Person);
@@ -21,12 +23,18 @@ internal static class AdministeredKeys
     /// <summary>A key by its hash. One that isn't shared is looked for in the cluster, or without that in all.</summary>
     public static async Task<NamedKey> FindAsync(Invocation run, Hash256 hash, ClusterId? cluster = null)
     {
-        if ((await run.Grid.SharedKeys.GetAsync(new KeyReference.Shared(hash), run.Cancellation)).Is(out var shared, out var refusal))
-            return await NamedKey.VerifyAsync(run, shared, shared.Clusters[0]);
-        var held = cluster is { } known ? await OfClusterAsync(run, known).OrEnd() : await OfClustersAsync(run);
-        var listed = held.Find(one => one.Key == hash) ?? throw CommandEndedException.Refused(refusal);
-        var key = await NamedKey.FindAsync(run, listed.Cluster, listed.KeyId);
-        return key.Key == hash ? key : throw CommandEndedException.Unverified($"the grid answered for another key than {hash}");
+        for (var tried = 1; ; tried++)
+        {
+            try
+            {
+                return await VerifyAsync(run, hash, cluster);
+            }
+            catch (CommandEndedException differs) when (differs.Code == RefusalCode.GridUnverified.Name() && tried < MaxTries)
+            {
+                // Pages ask while changes take effect: the grid's report and an enclave's statement may be of two policies.
+                await Task.Delay(TimeSpan.FromMilliseconds(300), run.Cancellation);
+            }
+        }
     }
 
     /// <summary>The keys whose policies list a person. It is only the grid's word.</summary>
@@ -64,6 +72,16 @@ internal static class AdministeredKeys
 
     public static Hash256 HashOfRoute(ApproverCall call) =>
         Hash256.TryParse(call.Route("key"), out var hash) ? hash : throw CommandEndedException.Usage("this link has no key's hash");
+
+    private static async Task<NamedKey> VerifyAsync(Invocation run, Hash256 hash, ClusterId? cluster)
+    {
+        if ((await run.Grid.SharedKeys.GetAsync(new KeyReference.Shared(hash), run.Cancellation)).Is(out var shared, out var refusal))
+            return await NamedKey.VerifyAsync(run, shared, shared.Clusters[0]);
+        var held = cluster is { } known ? await OfClusterAsync(run, known).OrEnd() : await OfClustersAsync(run);
+        var listed = held.Find(one => one.Key == hash) ?? throw CommandEndedException.Refused(refusal);
+        var key = await NamedKey.FindAsync(run, listed.Cluster, listed.KeyId);
+        return key.Key == hash ? key : throw CommandEndedException.Unverified($"the grid answered for another key than {hash}");
+    }
 
     private static Task<Outcome<List<KeyStatus>>> OfClusterAsync(Invocation run, ClusterId cluster) =>
         Listing.AllAsync(page => run.Grid.ListKeysAsync(cluster, page, run.Cancellation), new PageQuery());

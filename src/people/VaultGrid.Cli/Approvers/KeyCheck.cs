@@ -1,3 +1,4 @@
+using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Keys;
 using VaultGrid.Client;
 using VaultGrid.Crypto.Ethereum;
@@ -36,6 +37,10 @@ internal sealed record KeyCheck(bool IsVerified)
             return Unverified($"it can't be approved until its key and names have been checked against your pins ({unverified.Code})");
         }
     }
+
+    /// <summary>The other requests for the same change of a policy; none where the key can't be verified.</summary>
+    public static async Task<IReadOnlyList<Alternative>> AlternativesAsync(Invocation run, RequestFile file) =>
+        file.Request.Request is ChangePolicyRequest change ? (await OfAsync(run, change, file.Document)).Alternatives : [];
 
     private static KeyCheck Unverified(string why) => new(IsVerified: false) { Warnings = [why] };
 

@@ -51,7 +51,7 @@ internal sealed class AdminReplaceCommand()
             OwnKeys.Make(turn, [successor.Holder]),
             Step.Of(
                 Participant.Officer,
-                "certify the successor, and revoke the leaver if every quorum allows that",
+                "certify the successor",
                 () => successor.Swap is not null && File.Exists(successor.ParcelPath),
                 Step.AtOnce(() => successor.Certify(seats))
             ),
@@ -65,7 +65,7 @@ internal sealed class AdminReplaceCommand()
                 Step.AtOnce(successor.RevokeLeaver)
             ),
             KeepOwnFiles(turn, successor, changes),
-            Finish.With(turn, "back the keys up anew", successor, BackUpAsync),
+            Finish.With(turn, "publish the revocation, and back the keys up anew", successor, BackUpAsync),
             .. new FreshBackups(turn, successor, connect: () => Task.CompletedTask).Steps(),
         ];
 
@@ -73,20 +73,26 @@ internal sealed class AdminReplaceCommand()
         {
             if (turn.Run.Get(_name) is { } given)
                 DurableFile.Write(turn.Folder[NameFile], AdminNames.Understand($"{turn.Run.Get(_successor)}={given}").Name);
-            if (!await Seat.SurveyAsync(turn, successor.Leaver))
+            if (!await Seat.SurveyAsync(turn, successor))
                 throw CommandEndedException.Usage($"no policy of this grid lists {successor.Leaver}");
         }
 
         async Task AskAsync()
         {
-            await changes.TellOpenWorkAsync();
             await PublishAsync();
-            _ = await Seat.SurveyAsync(turn, successor.Leaver);
-            await new SeatChanges(turn, successor, Seat.In(turn.Folder), names).WriteAsync();
+            _ = await Seat.SurveyAsync(turn, successor);
+            var asked = new SeatChanges(turn, successor, Seat.In(turn.Folder), names);
+            _ = await asked.TellOpenWorkAsync();
+            await asked.WriteAsync();
         }
 
         async Task BackUpAsync()
         {
+            // Enclaves never forget a revocation, and a key that was made meanwhile may need the leaver for its quorum.
+            if ((await Seat.AskAsync(turn.Run)).Find(seat => seat.Lists(successor.Leaver)) is { } held)
+                throw new StepWaitsException(
+                    $"{held.Title} still lists {successor.Leaver}: change that with --replace-admin before anybody publishes the officer's lists"
+                );
             await PublishAsync();
             await new BackupRenewal(turn, successor).RunAsync(SharedBackup.In(turn.Home[OwnDirectory.Kit]));
         }

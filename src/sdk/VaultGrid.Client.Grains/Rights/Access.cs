@@ -25,6 +25,8 @@ internal sealed class Access(RightsInForce inForce, CallerRights rights, KeyRegi
         inForce.Document?.Assignments.Any(assigned => assigned.Customer.ToString() == customer && rights.SeesInto(assigned.Cluster))
             is true;
 
+    public bool Allows(Right right, PlacedKey key) => OnlyKeys?.Contains(key.Hash) is not false && key.Allows(rights, right);
+
     /// <summary>A key by its hash: a shared one, or one of these clusters'.</summary>
     public async ValueTask<Refusal?> KeyAsync(
         Right right,
@@ -35,14 +37,12 @@ internal sealed class Access(RightsInForce inForce, CallerRights rights, KeyRegi
     {
         if (rights.Has(right, Grid))
             return null;
-        if (OnlyKeys?.Contains(key) is false)
-            return rights.Lacks(right, "this key");
         if (
             !(await keys.FindAsync(key, clusters, cancellationToken).ConfigureAwait(false)).Is(out var placed, out var refusal)
             && refusal.Code.IsRetriable()
         )
             return refusal;
-        return placed?.Allows(rights, right) is true ? null : rights.Lacks(right, "this key");
+        return placed is not null && Allows(right, placed) ? null : rights.Lacks(right, "this key");
     }
 
     public ValueTask<Refusal?> SeeAsync(SessionStatus session, CancellationToken cancellationToken) =>
@@ -113,7 +113,7 @@ internal sealed class Access(RightsInForce inForce, CallerRights rights, KeyRegi
         {
             if ((await keys.FindAsync(key, clusters, cancellationToken).ConfigureAwait(false)).Is(out var placed, out refusal))
             {
-                if (!placed.Allows(rights, right))
+                if (!Allows(right, placed))
                     return rights.Lacks(right, "this request's key");
 
                 // An import takes the right on its new key as well.

@@ -51,7 +51,7 @@ public static class RoutineChanges
             return Unfit($"'{inForce.KeyId}' has no such payee; a forbidden address leaves its list only if you name that list");
         return CheckNoListEmptied(rules, left) ?? Next(inForce, left, rules.Prices);
 
-        bool IsToLeave(string other) => list is null ? !rules.Rules.Any(rule => rule.Forbids && rule.Names(other)) : other == list;
+        bool IsToLeave(string other) => list is null ? !ListedPayee.IsForbidden(rules, other) : other == list;
     }
 
     /// <summary>Sets some tokens' prices, and leaves the others.</summary>
@@ -80,13 +80,13 @@ public static class RoutineChanges
         return edit is { Added: [], Removed: [], Prices: [] }
             ? changed.Following(inForce, edit.KeepsRequests)
             : RulesOf(inForce, list: null)
-                .Then(rules => Repeat(rules, edit))
+                .Then(rules => Repeat(rules, edit, edit.RemovedFrom(inForce)))
                 .Then(rules => (changed with { Rules = rules }).Following(inForce, edit.KeepsRequests));
     }
 
-    private static Outcome<PolicyRules> Repeat(PolicyRules rules, PolicyEdit edit)
+    private static Outcome<PolicyRules> Repeat(PolicyRules rules, PolicyEdit edit, IEnumerable<NamedAddress> removed)
     {
-        var listed = rules.Addresses.Except(edit.Removed).Union(edit.Added).ToList();
+        var listed = rules.Addresses.Except(removed).Union(edit.Added).ToList();
         if (edit.Added.Where(named => IsName(named.List, rules) && IsTaken(named, listed)).ToList() is [var taken, ..])
             return NameTaken(taken.List);
         return CheckNoListEmptied(rules, listed) ?? rules.With(listed, edit.Prices.UnionBy(rules.Prices, price => price.Symbol));

@@ -8,7 +8,7 @@ namespace VaultGrid.Grains.Approvals;
 /// </summary>
 internal sealed class ChangeQueue(IGrainFactory grains, RequestRecords records, PolicyView policies, TimeProvider time)
 {
-    /// <summary>Lists a new request if it is a change. To be awaited before the request is stored, so that no crash hides it.</summary>
+    /// <summary>Lists a new request if it is a change. Just before it is stored: no crash then hides it, and nothing refused is listed.</summary>
     public Task AddAsync(Request request, CancellationToken cancellationToken) =>
         request is ChangePolicyRequest change
             ? grains.ChangesOf(change.Key).AddAsync(new FiledChange(change.Id, change.NextPolicy, change.Expires), cancellationToken)
@@ -73,6 +73,9 @@ internal sealed class ChangeQueue(IGrainFactory grains, RequestRecords records, 
 
     private static Refusal Overtaken(string why) => new(RefusalCode.PolicySuperseded, $"{why}; ask for it again");
 
+    private static string WhatKeeps(RequestReport open) =>
+        open.ExecutesWhenApproved ? "is still open" : "somebody must execute once it is approved";
+
     private async Task<Refusal?> ObstacleAheadAsync(ChangePolicyRequest change, CancellationToken cancellationToken)
     {
         var filed = (await grains.ChangesOf(change.Key).ListAsync(cancellationToken)).Changes;
@@ -86,7 +89,7 @@ internal sealed class ChangeQueue(IGrainFactory grains, RequestRecords records, 
         if (ahead is [] || ahead.Exists(report => report.State == RequestState.Done))
             return null;
         return ahead.Find(report => report.State == RequestState.Open) is { } open
-            ? new Refusal(RefusalCode.PolicyWaiting, $"it follows the change in request {open.RequestId}, which is still open")
+            ? new Refusal(RefusalCode.PolicyWaiting, $"it follows the change in request {open.RequestId}, which {WhatKeeps(open)}")
             : Overtaken($"it was to follow the change in request {ahead[^1].RequestId}, which has ended without effect");
     }
 

@@ -6,12 +6,14 @@ namespace VaultGrid.Cli.Guides.Succession;
 /// <summary>Tells the operator, before anybody approves, what the new policies will do to the requests that are open.</summary>
 internal static class OpenWork
 {
-    public static async Task TellAsync(Turn turn, CertificateIdentity leaver, IEnumerable<(Hash256 Key, KeyPolicy Next)> keys)
+    /// <returns>True where a request will end that the operator has not been told of before.</returns>
+    public static async Task<bool> TellAsync(Turn turn, CertificateIdentity leaver, IEnumerable<(Hash256 Key, KeyPolicy Next)> keys)
     {
         var run = turn.Run;
         var open = await Listing
             .AllAsync(page => run.Grid.ListRequestsAsync(page, run.Cancellation), new RequestQuery { State = "open" })
             .OrEnd();
+        var isNews = false;
         foreach (var (key, next) in keys)
         {
             var kept = 0;
@@ -23,6 +25,8 @@ internal static class OpenWork
                     turn.Ask(
                         $"request {listed.RequestId} ({listed.Action}) of '{next.KeyId}' will end: have it decided first, or ask for it again"
                     );
+                    isNews |= !turn.Folder.IsMarked($"told-{listed.RequestId}", "ends");
+                    turn.Folder.Mark($"told-{listed.RequestId}", "ends");
                     continue;
                 }
 
@@ -35,5 +39,7 @@ internal static class OpenWork
 
             turn.Said.Line($"waiting payments of '{next.KeyId}' that stay open: {kept}");
         }
+
+        return isNews;
     }
 }

@@ -21,13 +21,14 @@ internal sealed record Seat(ClusterId Cluster, Hash256? Key, KeyPolicy Policy)
 
     private string Name => Key is { } key ? $"{Cluster}-{key}" : $"{Cluster}";
 
+    private (string, Hash256) Version => (Name, Policy.Hash());
+
     public static List<Seat> In(SharedFolder folder) =>
         [.. folder.Find($"*.{Ending}").Select(path => SharedFolder.Sound(path, Read)).OfType<Seat>()];
 
-    /// <summary>Asks the grid where the leaver is listed now, and has the folder follow. False where it had all that already.</summary>
-    public static async Task<bool> SurveyAsync(Turn turn, CertificateIdentity leaver)
+    /// <summary>Every policy of the grid, whoever it lists.</summary>
+    public static async Task<List<Seat>> AskAsync(Invocation run)
     {
-        var run = turn.Run;
         var seats = new List<Seat>();
         foreach (var line in (await run.Grid.GetGridAsync(run.Cancellation).OrEnd()).Clusters)
         {
@@ -38,21 +39,24 @@ internal sealed record Seat(ClusterId Cluster, Hash256? Key, KeyPolicy Policy)
             _ = await run.Grid.ListKeysAsync(line.Cluster, new PageQuery(), run.Cancellation).OrEnd();
         }
 
-        var keys = await AdministeredKeys.ClaimedAsync(run, leaver.Uri);
-        seats.AddRange(keys.Select(key => new Seat(key.Cluster, key.Key, KeyPolicy.Parse(key.PolicyDocument.Span).Value)));
-        var known = In(turn.Folder).Select(seat => (seat.Name, seat.Policy.Hash())).ToList();
-        var changed = seats.FindAll(seat =>
-            seat.Policy.Admins.Any(admin => admin.Identity == leaver.Uri) && !known.Contains((seat.Name, seat.Policy.Hash()))
-        );
-        changed.ForEach(seat => DurableFile.Write(seat.PathIn(turn.Folder), seat.Policy.ToUtf8()));
-        return changed is not [];
+        var keys = await AdministeredKeys.ClaimedAsync(run, _ => true);
+        return [.. seats, .. keys.Select(key => new Seat(key.Cluster, key.Key, KeyPolicy.Parse(key.PolicyDocument.Span).Value))];
     }
 
-    public bool HasQuorumWithout(CertificateIdentity leaver, IEnumerable<Hash256> revoked) =>
-        new PolicyApprovers(
-            Policy,
-            revoked.Concat(Policy.Admins.Where(admin => admin.Identity == leaver.Uri).Select(admin => admin.Key))
-        ).HasQuorum;
+    /// <summary>Asks the grid where the leaver is listed now, and has the folder follow. False where it had all that already.</summary>
+    public static async Task<bool> SurveyAsync(Turn turn, Successor successor)
+    {
+        var (now, known) = (await AskAsync(turn.Run), In(turn.Folder));
+        var held = now.FindAll(seat => seat.Lists(successor.Leaver));
+        var handedOver = now.Where(seat => seat.Lists(successor.Holder.Identity));
+        var changed = held.ExceptBy(known.Select(seat => seat.Version), seat => seat.Version).ToList();
+        var ended = known.ExceptBy(held.Concat(handedOver).Select(seat => seat.Name), seat => seat.Name).ToList();
+        changed.ForEach(seat => DurableFile.Write(seat.PathIn(turn.Folder), seat.Policy.ToUtf8()));
+        ended.ForEach(seat => File.Delete(seat.PathIn(turn.Folder)));
+        return changed is not [] || ended is not [];
+    }
+
+    public bool Lists(CertificateIdentity admin) => Policy.Admins.Any(listed => listed.Identity == admin.Uri);
 
     /// <summary>The policy after the change. A key's keeps the requests that are open, so no payment is dropped.</summary>
     public KeyPolicy Next(AdminSwap swap, string[] names)

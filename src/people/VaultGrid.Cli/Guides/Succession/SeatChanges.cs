@@ -29,7 +29,7 @@ internal sealed class SeatChanges(Turn turn, Successor successor, IReadOnlyList<
     public KeyPolicy? AdminsAfter(KeyPolicy own) =>
         seats.FirstOrDefault(seat => seat.Key is null && seat.Policy.Hash() == own.Hash())?.Next(successor.Swap!, names);
 
-    public Task TellOpenWorkAsync() =>
+    public Task<bool> TellOpenWorkAsync() =>
         OpenWork.TellAsync(
             turn,
             successor.Leaver,
@@ -44,9 +44,10 @@ internal sealed class SeatChanges(Turn turn, Successor successor, IReadOnlyList<
 
     public async Task ExecuteAsync()
     {
-        if (await Seat.SurveyAsync(turn, successor.Leaver))
+        if (await Seat.SurveyAsync(turn, successor))
             throw new StepWaitsException("a policy has changed since it was asked for: run this again, and the guide asks anew");
-        await TellOpenWorkAsync();
+        if (await TellOpenWorkAsync())
+            throw new StepWaitsException("more requests will end than you were told before: have them decided, and run this again");
         foreach (var (_, agenda) in Rounds)
             await agenda.ExecuteAsync();
         foreach (

@@ -50,7 +50,7 @@ internal sealed class Successor(Turn turn, int leaver, int number) : INewcomers
         return key;
     }
 
-    /// <summary>The officer's part. It revokes the leaver too, unless one of the seats needs their approval first.</summary>
+    /// <summary>The officer's first part. The leaver is revoked only once no policy needs their approval.</summary>
     public void Certify(IReadOnlyList<Seat> seats)
     {
         var key = Compare();
@@ -59,39 +59,29 @@ internal sealed class Successor(Turn turn, int leaver, int number) : INewcomers
         if (desk.Authorities.Issued.Any(issued => issued.Identity == Holder.Identity && issued.KeyFingerprint != key.Fingerprint))
             throw CommandEndedException.Usage($"{Holder.Who} has had another key", "give the successor a number that nobody has had");
 
-        var revoked = desk.Authorities.RevokedAdmins().Select(certificate => certificate.Key.Hash).ToList();
-        var needing = seats.Where(seat => !seat.HasQuorumWithout(Leaver, revoked)).Select(seat => seat.Title).ToList();
         var shown = new Report(new JsonObject())
             .Field("certifies", Holder.Identity.Uri)
-            .Field("revokes", needing is [] ? $"{Leaver}, for good" : $"nobody yet: {string.Join(", ", needing)} would lose the quorum")
-            .Field("replaced in", string.Join(", ", seats.Select(seat => seat.Title)));
+            .Field($"replaces {Leaver} in", string.Join(", ", seats.Select(seat => seat.Title)));
         Confirmation.AskOfficer(turn.Run, shown, turn.Yes, "is this what was agreed, and is no policy missing?");
 
         var issued = desk.Authorities.Issue(Holder.Identity, key, ServerNames.None, desk.Passphrase).OrEnd(Holder.Who.Name);
-        if (needing is [])
-            Revoke(desk);
         HandOut(desk);
         DurableFile.Write(CertificatePath, issued.FullChainPem);
         turn.Did($"certified {Holder.Identity}");
     }
 
-    /// <summary>The officer's second part, where the leaver had to approve.</summary>
+    /// <summary>The officer's second part.</summary>
     public void RevokeLeaver()
     {
         var shown = new Report(new JsonObject()).Field("revokes", $"{Leaver}, for good");
         Confirmation.AskOfficer(turn.Run, shown, turn.Yes, "has the operator told you that every policy is changed?");
         using var desk = OfficersDesk.Open(turn);
-        Revoke(desk);
+        _ = desk.Authorities.Revoke(Leaver, RevocationReason.AffiliationChanged, desk.Passphrase).OrEnd();
         HandOut(desk);
+        turn.Did($"revoked {Leaver}");
     }
 
     private bool IsIn(KeyPolicy? policy) => Swap is { } swap && policy?.Admins.Contains(swap.Successor) is true;
-
-    private void Revoke(OfficersDesk desk)
-    {
-        _ = desk.Authorities.Revoke(Leaver, RevocationReason.AffiliationChanged, desk.Passphrase).OrEnd();
-        turn.Did($"revoked {Leaver}");
-    }
 
     private void HandOut(OfficersDesk desk)
     {

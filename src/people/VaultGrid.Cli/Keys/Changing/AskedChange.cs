@@ -43,7 +43,11 @@ internal sealed record AskedChange(RequestStatus Status, ChangePolicyRequest Req
     /// <summary>True for one change that was filed for several places in the queue, and for the request itself.</summary>
     public bool IsTwinOf(AskedChange other) =>
         Request.Id == other.Request.Id
-        || (Edit?.IsSameAs(other.Edit) is true && (Request.Purpose, Request.Expires) == (other.Request.Purpose, other.Request.Expires));
+        || (
+            Edit is { Urgency: not EditUrgency.None }
+            && Edit.IsSameAs(other.Edit)
+            && (Request.Purpose, Request.Expires) == (other.Request.Purpose, other.Request.Expires)
+        );
 
     private static KeyPolicy? PolicyOf(Hash256 hash, IEnumerable<ReadOnlyMemory<byte>> documents) =>
         documents

@@ -11,13 +11,17 @@ internal static class ChangeFiling
     public static async Task<FiledProposal> FileAsync(Invocation run, ClusterId cluster, KeyTerms key, KeyAction action, RequestTerms terms)
     {
         var queue = await ChangeQueue.ReadAsync(run, key.Key, key.Policy).OrEnd();
-        var (place, proposal) = Propose(queue, action);
+        var now = action(queue.InForce);
+        var urgency = now.Is(out var direct, out _) ? PolicyEdit.Between(queue.InForce, direct.Next)?.Urgency : null;
+        var places = queue.PlacesFor(urgency ?? EditUrgency.None);
+        var place = places[0];
+        var proposal = now.Refusal is null ? action(place.Policy).OrEnd("after the key's open changes") : action(place.Policy).OrEnd();
         var first = await SubmitAsync(place, proposal.Next, terms);
 
         var alternatives = new List<RequestId>();
-        if (PolicyEdit.Between(place.Policy, proposal.Next) is { IsUrgent: true } edit)
+        if (PolicyEdit.Between(place.Policy, proposal.Next) is { } edit)
         {
-            foreach (var later in queue.UrgentPlaces.Where(other => other != place))
+            foreach (var later in places.Skip(1))
             {
                 var id = RequestId.At(run.Now, RandomNumberGenerator.GetBytes(16));
                 if (RoutineChanges.Repeat(later.Policy, edit).Is(out var next, out _))
@@ -57,15 +61,6 @@ internal static class ChangeFiling
                 ),
             var change => (KeyActions.Repeat(change.Edit), change.Request.Purpose),
         };
-    }
-
-    private static (ChangeQueue.Place Place, Proposal Proposal) Propose(ChangeQueue queue, KeyAction action)
-    {
-        var now = action(queue.InForce);
-        if (queue.Last.Ahead is [] || (now.Is(out var urgent, out _) && PolicyEdit.Between(queue.InForce, urgent.Next)?.IsUrgent is true))
-            return (queue.Places[0], now.OrEnd());
-        var later = action(queue.Last.Policy);
-        return (queue.Last, now.Refusal is null ? later.OrEnd("after the key's open changes") : later.OrEnd());
     }
 }
 

@@ -5,8 +5,6 @@ namespace VaultGrid.Cli.Keys;
 /// </summary>
 internal sealed record ChangeLine(RequestId RequestId, string Title, string Purpose, string AskedBy, DateTimeOffset Changed)
 {
-    private static readonly TimeSpan NewsFor = TimeSpan.FromDays(7);
-
     /// <summary><c>open</c>, <c>waiting</c>, <c>done</c>, <c>rejected</c>, <c>overtaken</c>, <c>expired</c> or <c>refused</c>.</summary>
     public required string State { get; init; }
 
@@ -25,12 +23,13 @@ internal sealed record ChangeLine(RequestId RequestId, string Title, string Purp
         var changes = twins.Select(same => same.OrderBy(Rank).ThenBy(change => change.Next.Number).First()).Reverse().ToList();
         return [.. changes.Select((change, age) => Of(change, IsRecent(change) && !IsMended(change, changes[..age])))];
 
-        bool IsRecent(AskedChange change) => change.Status.State is "refused" or "expired" && now - change.Request.Expires < NewsFor;
+        bool IsRecent(AskedChange change) =>
+            change.Status.State is "refused" or "expired" && now - change.Request.Expires < ChangeQueue.NewsFor;
 
         bool IsMended(AskedChange change, List<AskedChange> later) =>
             change.Edit is { } edit
-                ? edit.IsIn(queue.InForce) || later.Exists(other => edit.IsSameAs(other.Edit))
-                : later.Exists(other => other.Edit is null);
+                ? edit.IsIn(queue.InForce) || later.Exists(other => other.Edit?.Replaces(edit) is true)
+                : later.Exists(other => other.Edit is null && other.Request.Purpose == change.Request.Purpose);
     }
 
     // The request that says most of its twins.

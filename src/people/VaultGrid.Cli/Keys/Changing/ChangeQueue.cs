@@ -4,11 +4,14 @@ namespace VaultGrid.Cli.Keys;
 
 /// <summary>
 /// A key's changes as the grid lists them. A policy has one successor, so a new change builds on the last that is open. A removal or a lift
-/// is filed for the first place and for those behind it: it then waits for nothing, and no change that it knows of can end it.
+/// is filed for several places: it then waits for nothing that is less urgent, and no change that it knows of can end it.
 /// </summary>
 internal sealed class ChangeQueue
 {
-    private const int MaxEnded = 40;
+    /// <summary>How long after its expiry a change that has not taken effect is brought up.</summary>
+    public static readonly TimeSpan NewsFor = TimeSpan.FromDays(7);
+
+    private const int MaxOlder = 40;
 
     // On a phone, each place takes a touch.
     private const int MaxPlaces = 4;
@@ -35,20 +38,14 @@ internal sealed class ChangeQueue
     /// <summary>The policy in force, and those that open changes lead to from it, nearest first.</summary>
     public IReadOnlyList<Place> Places { get; }
 
-    public Place Last => Places.MaxBy(place => place.Ahead.Count)!;
-
-    /// <summary>The places for which a removal or a lift is filed.</summary>
-    public IEnumerable<Place> UrgentPlaces => Places.Take(MaxPlaces - 1).Append(Last).Distinct();
-
     public static async Task<Outcome<ChangeQueue>> ReadAsync(Invocation run, Hash256 key, KeyPolicy inForce)
     {
         var query = new RequestQuery { Changes = key, Limit = PageQuery.LimitMax };
         if (!(await run.Grid.ListRequestsAsync(query, run.Cancellation)).Is(out var page, out var refusal))
             return refusal;
         var changes = new List<AskedChange>();
-        foreach (
-            var listed in page.Items.Where((listed, age) => listed.Action == "change-policy" && (age < MaxEnded || listed.State == "open"))
-        )
+        var recent = page.Items.Where((listed, age) => age < MaxOlder || run.Now - listed.Expires < NewsFor);
+        foreach (var listed in recent.Where(listed => listed.Action == "change-policy"))
         {
             if (await AskedChange.FetchAsync(run, listed, inForce) is not { } fetched)
                 continue;
@@ -64,6 +61,17 @@ internal sealed class ChangeQueue
     /// <summary>The same, but empty where the grid doesn't tell, such as an older one.</summary>
     public static async Task<ChangeQueue> ReadOrEmptyAsync(Invocation run, Hash256 key, KeyPolicy inForce) =>
         (await ReadAsync(run, key, inForce)).Is(out var queue, out _) ? queue : new ChangeQueue(inForce, []);
+
+    /// <summary>The places for which a change is filed, nearest first.</summary>
+    public List<Place> PlacesFor(EditUrgency urgency)
+    {
+        var last = Places.MaxBy(place => place.Ahead.Count)!;
+        if (urgency == EditUrgency.None)
+            return [last];
+        var first = Places.SelectMany(place => place.Ahead).Where(change => change.Edit?.Urgency >= urgency).Distinct().ToList();
+        var behind = Places.Where(place => first.TrueForAll(change => place.Ahead.Any(change.IsTwinOf)));
+        return [.. behind.Take(MaxPlaces - 1).Append(last).Distinct()];
+    }
 
     public Place? PlaceOf(ChangePolicyRequest request) => Places.FirstOrDefault(place => place.Hash == request.Replaces);
 
@@ -91,7 +99,7 @@ internal sealed class ChangeQueue
     /// </summary>
     public IEnumerable<AskedChange> AlternativesOf(ChangePolicyRequest shown, PolicyEdit edit)
     {
-        if (!edit.IsUrgent)
+        if (edit.Urgency == EditUrgency.None)
             return [];
         return Changes.Where(other => other.IsOpen && other.Request.Id != shown.Id && IsAlternative(other)).Take(MaxPlaces - 1);
 

@@ -10,7 +10,7 @@ internal static class LimitRules
     public static Task<Outcome<Page<KeyLimitsStatus>>> ListAsync(GuardedCall call, KeyLimitsQuery query) =>
         call.Grid.ListKeyLimitsAsync(
             query,
-            key => new PlacedKey(key.Key, key.KeyId, key.Clusters).Allows(call.Rights, Right.See),
+            key => call.Access.Allows(Right.See, new PlacedKey(key.Key, key.KeyId, key.Clusters)),
             call.Cancellation
         );
 

@@ -16,7 +16,7 @@ internal static class ListingRules
             (after, limit) => call.Grid.SharedKeys.ListAsync(query with { After = after, Limit = limit }, call.Cancellation),
             key =>
                 new(
-                    call.Access.SeesAll || PlacedKey.Of(key).Allows(call.Rights, Right.See)
+                    call.Access.SeesAll || call.Access.Allows(Right.See, PlacedKey.Of(key))
                         ? null
                         : call.Rights.Lacks(Right.See, "this key")
                 )

@@ -7,7 +7,7 @@ internal static class SafetyRules
         call.Access.SeesAll
         || (
             key.KeyId is { } name
-                ? new PlacedKey(key.Key, name, key.Clusters).Allows(call.Rights, Right.See)
+                ? call.Access.Allows(Right.See, new PlacedKey(key.Key, name, key.Clusters))
                 : key.Clusters.Any(cluster => call.Rights.Has(Right.See, new RightsScope.OfCluster(cluster)))
         );
 

@@ -12,7 +12,7 @@ internal static class StatementRules
         var answer = await call.Grid.GetNodeStateAsync(node, query, call.Cancellation).ConfigureAwait(false);
 
         // The grid forgets whose a deleted key was. The statement still has its name.
-        return denied is null || (NameIn(answer) is { } name && call.Rights.Has(Right.See, new RightsScope.OfKey(node.Cluster, name)))
+        return denied is null || (NameIn(answer) is { } name && call.Access.Allows(Right.See, new(query.Key!.Value, name, [node.Cluster])))
             ? answer
             : denied;
     }
