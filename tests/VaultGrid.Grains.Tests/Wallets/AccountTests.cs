@@ -87,9 +87,14 @@ public sealed class AccountTests(WalletSite site) : WalletTests(site)
             "grant all to client/next on key 1/other"
         );
         Assert.Equal(
-            "FindPayment GetAccount GetAddressBook GetBalances GetBatch GetLedger GetPayment GetWatch "
-                + "ListAccounts ListChains ListPayments ListReconciliations ListStrangers ListSweeps Preview",
+            "FindPayment GetAccount GetAddressBook GetBalances GetBatch GetLedger GetPayment GetWatch ListAccounts ListAddressPayments "
+                + "ListChains ListInternalTransfers ListPayments ListPrices ListReconciliations ListStrangers ListSweeps Preview",
             await OpenToAsync("client/see")
+        );
+        Assert.Equal(
+            "FindPayment GetAccount GetBalances GetLedger GetPayment GetWatch ListAccounts ListAddressPayments "
+                + "ListChains ListInternalTransfers ListPayments ListPrices ListReconciliations",
+            await OpenToAsync("admin/1")
         );
         Assert.Equal("OpenAccount Reconcile", await OpenToAsync("client/file"));
         Assert.Equal("Cancel CancelBatch OpenAccount Reconcile RepairAccount Send SpeedUp SubmitSigned", await OpenToAsync("client/pay"));
@@ -156,6 +161,26 @@ public sealed class AccountTests(WalletSite site) : WalletTests(site)
     }
 
     [Fact]
+    public async Task Administrator_sees_no_account_of_a_key_that_does_not_list_them()
+    {
+        var policy = Site.Policy("others");
+        await Site.MakeKeyAsync(policy with { Admins = policy.Admins[1..] });
+        var (own, other) = (await Site.OpenAsync(), await Site.OpenAsync(opening => opening with { KeyId = policy.KeyId }));
+        var payment = await other.SendAsync("unseen");
+        var admin = Site.Site.As("admin/1");
+
+        var listed = (await admin.Wallet.ListAccountsAsync(new() { Limit = PageQuery.LimitMax }, Cancellation)).Value.Items;
+
+        Assert.Equal([own.Name], listed.Select(seen => seen.Name).Intersect([own.Name, other.Name]));
+        Assert.Equal(RefusalCode.CallerRefused, (await admin.Wallet.GetBalancesAsync(other.Name, Cancellation)).Code());
+        Assert.Equal(RefusalCode.CallerRefused, (await admin.Wallet.FindPaymentAsync(payment.RequestId!.Value, Cancellation)).Code());
+        Assert.NotNull((await admin.GetRequestAsync(payment.RequestId.Value, Cancellation)).Refusal);
+        Assert.DoesNotContain((await admin.ListRequestsAsync(new(), Cancellation)).Value.Items, seen =>
+            seen.RequestId == payment.RequestId
+        );
+    }
+
+    [Fact]
     public async Task In_a_statement_text_stays_text_and_only_what_is_final_counts()
     {
         var account = await Site.OpenAsync();
@@ -169,7 +194,7 @@ public sealed class AccountTests(WalletSite site) : WalletTests(site)
         var names = parser.ReadFields()!;
         var (newer, older) = (names.Zip(parser.ReadFields()!).ToDictionary(), names.Zip(parser.ReadFields()!).ToDictionary());
         Assert.Equal(("1", "0", "0"), (newer["amount"], newer["paid"], newer["fee"]));
-        Assert.Equal(("'007", "1.5", paid.Fee, "'=SUM(A1),\"x\";' @cmd"), (older["id"], older["paid"], older["fee"], older["purpose"]));
+        Assert.Equal(("007", "1.5", paid.Fee, "'=SUM(A1),\"x\";' @cmd"), (older["id"], older["paid"], older["fee"], older["purpose"]));
         Assert.Equal(
             1,
             (await Site.Wallet.WriteStatementAsync(account.Name, TextWriter.Null, paid.Ordered, dropped.Ordered, Cancellation)).Value

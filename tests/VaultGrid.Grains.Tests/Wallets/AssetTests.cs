@@ -112,7 +112,7 @@ public sealed class AssetTests(WalletSite site) : WalletTests(site)
         await account.PayAsync(account.Order("plain", "2") with { Asset = "USDC" }, Final);
         var paid = (await account.StatementAsync()).Where(line => line["paid"] != "0").ToList();
         Assert.Equal(
-            [("plain", "USDC", "2"), ("unknown", $"'{unknown.Contract}", "1500000"), ("known", "USDC", "1.5")],
+            [("plain", "USDC", "2"), ("unknown", $"{unknown.Contract}", "1500000"), ("known", "USDC", "1.5")],
             paid.Select(line => (line["id"], line["asset"], line["paid"]))
         );
         Assert.All(paid, line => Assert.Equal(account.Payee, line["to"]));

@@ -78,6 +78,26 @@ public sealed partial class ScreeningTests
         Assert.All(books.Assets, asset => Assert.Null(asset.Held));
     }
 
+    [Fact]
+    public async Task Administrator_orders_the_return_of_a_refused_deposit_and_nothing_else()
+    {
+        await using var account = await ScreenedAccount.OpenAsync(screening, holdsDeposits: true);
+        await DepositAsync(account, await account.Swept.AddressOfAsync("mallory"));
+        await UntilDepositsAsync(account, DepositStates.Held);
+        var held = Assert.Single(await account.ScreeningsAsync(ScreeningStates.Waiting));
+        await account.AddAsync(VerdictOn(held.Id, screening.Screener, clears: false));
+        var refused = await RefusedAsync(account);
+        using var identity = Site.Grid.Admins.Admins[0].ToIdentity();
+        var (wallet, payer) = (Site.Connect(identity).Wallet, refused.Payer!);
+        var order = account.Order(DepositReturns.IdsOf(refused.Deposit!.Id).First(), amount: PaymentOrder.All);
+
+        foreach (
+            var (from, other) in new[] { (payer, order with { Amount = "1" }), (payer, order with { Id = "own" }), (account.Name, order) }
+        )
+            Assert.Equal(RefusalCode.CallerRefused, (await wallet.SendAsync(from, other, Cancellation)).Refusal?.Code);
+        Assert.Equal(PaymentStates.Unsigned, (await wallet.SendAsync(payer, order, Cancellation)).Value.State);
+    }
+
     [Theory, OnLoop, InlineData(false), InlineData(true)]
     public async Task Payments_leave_what_is_held_on_the_accounts_own_address(bool isBitcoin)
     {
