@@ -1,6 +1,5 @@
 using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Keys;
-using VaultGrid.Client;
 using VaultGrid.Crypto.Ethereum;
 using VaultGrid.WebConsole;
 

@@ -1,6 +1,5 @@
 using VaultGrid.Cli.Approvals;
 using VaultGrid.Cli.Backups;
-using VaultGrid.Cli.Keys;
 using VaultGrid.Cli.Requests;
 using VaultGrid.Crypto.Ethereum;
 using VaultGrid.WebConsole;

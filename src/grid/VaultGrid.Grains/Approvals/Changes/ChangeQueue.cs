@@ -8,7 +8,7 @@ namespace VaultGrid.Grains.Approvals;
 /// </summary>
 internal sealed class ChangeQueue(IGrainFactory grains, RequestRecords records, PolicyView policies, TimeProvider time)
 {
-    /// <summary>Lists a new request if it is a change. Just before it is stored: no crash then hides it, and nothing refused is listed.</summary>
+    /// <summary>Lists a change just before it is first stored: no crash then hides it, and nothing refused is listed.</summary>
     public Task AddAsync(Request request, CancellationToken cancellationToken) =>
         request is ChangePolicyRequest change
             ? grains.ChangesOf(change.Key).AddAsync(new FiledChange(change.Id, change.NextPolicy, change.Expires), cancellationToken)
