@@ -49,15 +49,16 @@ internal sealed class AuditFile : IDisposable
         var bytes = AuditFrame.Batch(batch, head.Number);
         Note(_first, first, _length);
         _hasAppended = true;
+        RandomAccess.Write(_handle!, bytes, _length);
         if (_length + bytes.Length <= _room)
         {
-            RandomAccess.Write(_handle!, bytes, _length);
             DurableFile.SyncData(_handle!);
         }
         else
         {
+            // A second write, since Gramine has no pwritev.
             var zeros = (int)Math.Clamp(_folder.Space.FileBytes - _length - bytes.Length, 0, Extent.Length);
-            RandomAccess.Write(_handle!, [bytes, Extent.AsMemory(0, zeros)], _length);
+            RandomAccess.Write(_handle!, Extent.AsSpan(0, zeros), _length + bytes.Length);
             DurableFile.Sync(_handle!);
             _room = _length + bytes.Length + zeros;
             _folder.WatchRoom();
