@@ -47,7 +47,7 @@ internal sealed class EncryptedArchive(SharedKeyCaller caller, VerifiedKey key)
         }
         catch
         {
-            // What was decrypted before a damaged chunk is genuine, but it isn't the backup.
+            // What was written before the failure isn't the backup.
             Directory.Delete(partial, recursive: true);
             throw;
         }

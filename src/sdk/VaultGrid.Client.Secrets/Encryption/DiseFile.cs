@@ -1,27 +1,31 @@
 using System.Buffers.Binary;
 using System.Security.Cryptography;
+using VaultGrid.Model.Wire;
 using VaultGrid.Protocols.Dise;
 
 namespace VaultGrid.Client.Secrets;
 
 /// <summary>
-/// Byte strings of any length under a DiSE key. Short ones are encrypted directly; longer ones as an envelope in constant memory: a fresh
-/// file key under DiSE, and the payload in chunks under it. Format: <c>"VaultGrid/dise/1" ‖ form (1: direct, 2: envelope) ‖ u32 length ‖
-/// ciphertext of DiSE ‖ payload (form 2: header and chunks of docs/reference/formats.md)</c>.
+/// Byte strings of any length under a DiSE key. Short ones are encrypted directly; longer ones in constant memory, under a fresh file key
+/// that DiSE encrypts together with their hash. Format: docs/reference/formats.md.
 /// </summary>
 public static class DiseFile
 {
     /// <summary>The longest message that is encrypted directly, in bytes.</summary>
     public const int Direct = 16 * 1024;
 
+    internal const int CiphertextLimit = DiseCiphertext.MaximumMessage + 1024;
+
+    // The second is only read: nothing binds its payload.
     private const byte DirectForm = 1,
-        EnvelopeForm = 2;
-    private const int HeadLength = 16 + 1 + sizeof(uint);
-    private const int CiphertextLimit = DiseCiphertext.MaximumMessage + 1024;
+        UnboundForm = 2,
+        SealedForm = 3;
+
+    internal static Refusal Malformed => new(RefusalCode.InputMalformed, "this was not encrypted under a shared key, or was cut");
 
     private static ReadOnlySpan<byte> Magic => "VaultGrid/dise/1"u8;
 
-    /// <summary>Encrypts a stream from where it stands to its end.</summary>
+    /// <summary>Encrypts a stream from where it stands to its end. The holders are asked last: after a refusal, discard the output.</summary>
     /// <returns>Who was no help, or what refused.</returns>
     public static async Task<Outcome<IReadOnlyList<Blame>>> EncryptAsync(
         SharedKeyCaller caller,
@@ -40,21 +44,18 @@ public static class DiseFile
             var length = await plaintext
                 .ReadAtLeastAsync(first, first.Length, throwOnEndOfStream: false, cancellationToken)
                 .ConfigureAwait(false);
-            if (length <= Direct)
+            if (length > Direct || DiseSeal.LooksLikeOne(first.AsSpan(0, length)))
             {
-                using var message = SecretBytes.Take(first.AsSpan(0, length));
-                return await WriteAsync(caller, key, message, DirectForm, output, cancellationToken).ConfigureAwait(false);
+                await output.WriteAsync(Head(SealedForm).ToArray(), cancellationToken).ConfigureAwait(false);
+                using var whole = new PrefixedStream(first.AsMemory(0, length), plaintext);
+                return await new DiseEnvelopes(caller, key, output, cancellationToken).WriteAsync(whole).ConfigureAwait(false);
             }
 
-            using var fileKey = SecretBytes.Random(FileKeyWrap.KeyLength);
-            var written = await WriteAsync(caller, key, fileKey, EnvelopeForm, output, cancellationToken).ConfigureAwait(false);
-            if (written.Refusal is not null)
-                return written;
-            using var whole = new PrefixedStream(first, plaintext);
-            await FileEncryption
-                .EncryptAsync(fileKey, HeaderOf(FileHeader.NewStreamPart()), whole, output, cancellationToken: cancellationToken)
-                .ConfigureAwait(false);
-            return written;
+            using var message = SecretBytes.Take(first.AsSpan(0, length));
+            if (!(await caller.EncryptAsync(key, message, cancellationToken).ConfigureAwait(false)).Is(out var encrypted, out var refusal))
+                return refusal;
+            await output.WriteAsync(Head(DirectForm).Bytes(encrypted.Value).ToArray(), cancellationToken).ConfigureAwait(false);
+            return Outcomes.Of(encrypted.Blamed);
         }
         finally
         {
@@ -63,8 +64,8 @@ public static class DiseFile
     }
 
     /// <summary>
-    /// Decrypts what <see cref="EncryptAsync"/> wrote. After a refusal throw away what was written: it is a true beginning, but not the
-    /// message.
+    /// Decrypts what <see cref="EncryptAsync"/> wrote. After a refusal throw away what was written. A long ciphertext that can't seek is
+    /// copied to a temporary file.
     /// </summary>
     /// <returns>Who was no help; <c>input.malformed</c>, <c>file.*</c> for what was changed.</returns>
     public static async Task<Outcome<IReadOnlyList<Blame>>> DecryptAsync(
@@ -78,87 +79,53 @@ public static class DiseFile
         ArgumentNullException.ThrowIfNull(caller);
         ArgumentNullException.ThrowIfNull(ciphertext);
         ArgumentNullException.ThrowIfNull(output);
-        var head = new byte[HeadLength];
-        if (
-            await ciphertext.ReadAtLeastAsync(head, HeadLength, throwOnEndOfStream: false, cancellationToken).ConfigureAwait(false)
-            < HeadLength
-        )
+        if (await TakeAsync(Magic.Length + 1).ConfigureAwait(false) is not [.. var magic, var form] || !PublicBytes.Equal(magic, Magic))
             return Malformed;
-        var (form, length) = (head[Magic.Length], BinaryPrimitives.ReadUInt32BigEndian(head.AsSpan(Magic.Length + 1)));
-        if (!PublicBytes.Equal(head.AsSpan(0, Magic.Length), Magic) || form is not (DirectForm or EnvelopeForm) || length > CiphertextLimit)
-            return Malformed;
-        var sealedMessage = new byte[length];
+        var envelopes = new DiseEnvelopes(caller, key, output, cancellationToken);
+        if (form == SealedForm)
+            return await envelopes.ReadAsync(ciphertext).ConfigureAwait(false);
         if (
-            await ciphertext
-                .ReadAtLeastAsync(sealedMessage, sealedMessage.Length, throwOnEndOfStream: false, cancellationToken)
-                .ConfigureAwait(false) < length
+            form is not (DirectForm or UnboundForm)
+            || await TakeAsync(sizeof(uint)).ConfigureAwait(false) is not { } prefix
+            || BinaryPrimitives.ReadUInt32BigEndian(prefix) is not (<= CiphertextLimit and var length)
+            || await TakeAsync((int)length).ConfigureAwait(false) is not { } encrypted
         )
             return Malformed;
 
-        if (!(await caller.DecryptAsync(key, sealedMessage, cancellationToken).ConfigureAwait(false)).Is(out var opened, out var refusal))
+        if (!(await caller.DecryptAsync(key, encrypted, cancellationToken).ConfigureAwait(false)).Is(out var opened, out var refusal))
             return refusal;
         using var message = opened.Value;
-        if (form == EnvelopeForm)
-            return await OpenAsync(message, opened.Blamed, ciphertext, output, cancellationToken).ConfigureAwait(false);
-        if (ciphertext.ReadByte() >= 0)
-            return Malformed;
+        refusal =
+            form == UnboundForm ? await envelopes.OpenAsync(message, ciphertext).ConfigureAwait(false)
+            : await TakeAsync(1).ConfigureAwait(false) is null ? await WriteAsync(message, output, cancellationToken).ConfigureAwait(false)
+            : Malformed;
+        return refusal ?? Outcomes.Of(opened.Blamed);
+
+        // Null where the stream ends before.
+        async Task<byte[]?> TakeAsync(int count)
+        {
+            var bytes = new byte[count];
+            var read = await ciphertext.ReadAtLeastAsync(bytes, count, throwOnEndOfStream: false, cancellationToken).ConfigureAwait(false);
+            return read == count ? bytes : null;
+        }
+    }
+
+    private static WireWriter Head(byte form) => new WireWriter().Fixed(Magic).U8(form);
+
+    private static async Task<Refusal?> WriteAsync(SecretBytes message, Stream output, CancellationToken cancellationToken)
+    {
         var plain = new byte[message.Length];
         try
         {
             message.CopyTo(plain);
+            if (DiseSeal.LooksLikeOne(plain))
+                return Malformed;
             await output.WriteAsync(plain, cancellationToken).ConfigureAwait(false);
-            return Outcomes.Of(opened.Blamed);
+            return null;
         }
         finally
         {
             CryptographicOperations.ZeroMemory(plain);
         }
-    }
-
-    private static Refusal Malformed => new(RefusalCode.InputMalformed, "this was not encrypted under a shared key, or was cut");
-
-    private static async Task<Outcome<IReadOnlyList<Blame>>> OpenAsync(
-        SecretBytes fileKey,
-        IReadOnlyList<Blame> blamed,
-        Stream ciphertext,
-        Stream output,
-        CancellationToken cancellationToken
-    )
-    {
-        if (fileKey.Length != FileKeyWrap.KeyLength)
-            return Malformed;
-        if (!(await FileHeader.ReadAsync(ciphertext, cancellationToken).ConfigureAwait(false)).Is(out var header, out var refusal))
-            return refusal;
-
-        // The header's other fields belong to Domains: here they have one value.
-        if (!PublicBytes.Equal(header.Bytes.Span, HeaderOf(header.StreamPart.Span).Bytes.Span))
-            return Malformed;
-        var decrypted = await FileEncryption
-            .DecryptAsync(fileKey, header, ciphertext, output, cancellationToken: cancellationToken)
-            .ConfigureAwait(false);
-        return decrypted.Is(out _, out refusal) ? Outcomes.Of(blamed) : refusal;
-    }
-
-    private static FileHeader HeaderOf(ReadOnlySpan<byte> streamPart) =>
-        FileHeader.Create(streamPart, Guid.Empty, 1, new byte[FileKeyWrap.Length]).Value;
-
-    private static async Task<Outcome<IReadOnlyList<Blame>>> WriteAsync(
-        SharedKeyCaller caller,
-        VerifiedKey key,
-        SecretBytes message,
-        byte form,
-        Stream output,
-        CancellationToken cancellationToken
-    )
-    {
-        if (!(await caller.EncryptAsync(key, message, cancellationToken).ConfigureAwait(false)).Is(out var encrypted, out var refusal))
-            return refusal;
-        var head = new byte[HeadLength];
-        Magic.CopyTo(head);
-        head[Magic.Length] = form;
-        BinaryPrimitives.WriteUInt32BigEndian(head.AsSpan(Magic.Length + 1), (uint)encrypted.Value.Length);
-        await output.WriteAsync(head, cancellationToken).ConfigureAwait(false);
-        await output.WriteAsync(encrypted.Value, cancellationToken).ConfigureAwait(false);
-        return Outcomes.Of(encrypted.Blamed);
     }
 }
