@@ -183,7 +183,7 @@ public sealed class ReconciliationTests(WalletSite site) : DepositTests(site)
         await UntilAsync(account, DepositStates.Final, DepositStates.Final, DepositStates.Seen);
 
         Assert.Equal(
-            [("final", "", "0", "0"), ("final", "", "0", "7"), ("deposit", "'0012e3", "0", "1.5")],
+            [("final", "", "0", "0"), ("final", "", "0", "7"), ("deposit", "0012e3", "0", "1.5")],
             (await account.StatementAsync()).Select(line => (line["state"], line["payee"], line["paid"], line["received"]))
         );
         Assert.Empty(await account.StatementAsync(since: TestClock.Now.AddHours(1)));

@@ -41,6 +41,7 @@ internal static class ParameterDescriptions
             "cached" => ("`true` takes the last regular look, and asks no node.", new OpenApiSchema { Type = JsonSchemaType.Boolean }),
             "caller" => ("Only requests that this caller filed.", Text("vaultgrid://client/payouts")),
             "case" => ("Only this one, in whatever state: its id, a deposit's id, or `ACCOUNT/PAYMENT`.", Text("treasury/WD-1001")),
+            "changes" => ("Only the last 256 changes of the policy of the key with this hash.", TextForms.SchemaOf<Hash256>()),
             "ceremony" => ("The hash of a ceremony's plan.", TextForms.SchemaOf<Hash256>()),
             "chain" => ("A lineage of Trusts.", TextForms.SchemaOf<TrustId>()),
             "cluster" => ("A cluster's number.", TextForms.SchemaOf<ClusterId>()),

@@ -61,11 +61,12 @@ internal sealed class ChangeQueue(IGrainFactory grains, RequestRecords records, 
         if (inForce is null || inForce.Hash() == change.Replaces || !KeyPolicy.Parse(report.Document.Span).Is(out var next, out _))
             return null;
 
-        // It has taken effect, and a crash has kept its record from saying so.
+        // Unless another request has brought its policy, it has taken effect, and a crash has kept its record from saying so.
+        var needless = new Refusal(RefusalCode.PolicySuperseded, $"'{inForce.KeyId}' has this change already, by another request");
         if (inForce.Hash() == change.NextPolicy || await grains.FindFormerPolicyAsync(change.NextPolicy, cancellationToken) is not null)
-            return null;
+            return (await BringingAsync(change.Key, change.NextPolicy, cancellationToken)).Exists(IsDone) ? needless : null;
         if (before is not null && PolicyEdit.Between(before, next)?.IsIn(inForce) is true && next.Number <= inForce.Number + 1)
-            return new Refusal(RefusalCode.PolicySuperseded, $"'{inForce.KeyId}' has this change already, by another request");
+            return needless;
         return next.Number <= inForce.Number + 1
             ? Overtaken($"another change of '{inForce.KeyId}' took effect first")
             : await ObstacleAheadAsync(change, cancellationToken);
@@ -73,24 +74,32 @@ internal sealed class ChangeQueue(IGrainFactory grains, RequestRecords records, 
 
     private static Refusal Overtaken(string why) => new(RefusalCode.PolicySuperseded, $"{why}; ask for it again");
 
+    private static bool IsDone(RequestReport report) => report.State == RequestState.Done;
+
     private static string WhatKeeps(RequestReport open) =>
         open.ExecutesWhenApproved ? "is still open" : "somebody must execute once it is approved";
 
     private async Task<Refusal?> ObstacleAheadAsync(ChangePolicyRequest change, CancellationToken cancellationToken)
     {
-        var filed = (await grains.ChangesOf(change.Key).ListAsync(cancellationToken)).Changes;
-        var ahead = new List<RequestReport>();
-        foreach (var one in filed.Where(one => one.NextPolicy == change.Replaces))
-        {
-            if (await FindAsync(one.Request, cancellationToken) is { } report)
-                ahead.Add(report);
-        }
-
-        if (ahead is [] || ahead.Exists(report => report.State == RequestState.Done))
+        var ahead = await BringingAsync(change.Key, change.Replaces, cancellationToken);
+        if (ahead is [] || ahead.Exists(IsDone))
             return null;
         return ahead.Find(report => report.State == RequestState.Open) is { } open
             ? new Refusal(RefusalCode.PolicyWaiting, $"it follows the change in request {open.RequestId}, which {WhatKeeps(open)}")
             : Overtaken($"it was to follow the change in request {ahead[^1].RequestId}, which has ended without effect");
+    }
+
+    // The listed requests that ask for this policy.
+    private async Task<List<RequestReport>> BringingAsync(Hash256 key, Hash256 policy, CancellationToken cancellationToken)
+    {
+        var found = new List<RequestReport>();
+        foreach (var one in (await grains.ChangesOf(key).ListAsync(cancellationToken)).Changes.Where(one => one.NextPolicy == policy))
+        {
+            if (await FindAsync(one.Request, cancellationToken) is { } report)
+                found.Add(report);
+        }
+
+        return found;
     }
 
     private async Task<RequestReport?> FindAsync(RequestId id, CancellationToken cancellationToken) =>
