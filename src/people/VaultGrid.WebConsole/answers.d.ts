@@ -176,6 +176,7 @@ export interface RequestReading {
   signingKey?: string;
   liftedKey?: string;
   alternatives: Alternative[];
+  leading?: string;
   permits: string[];
   isApprovable: boolean;
 }

@@ -15,7 +15,7 @@ public sealed class PayeeSheetTests
         $"\uFEFFsep=;\r\nSuppliers 2027;;\r\nPayee;Wallet address;Note\r\nacme-ltd;=\"{Acme}\";\"a; b\"\r\n;;\r\n;'{Other};\r\n"
     )]
     [InlineData("utf-16", $"\uFEFFAddress\tName\r\n {Acme} \tACME\u00a0Ltd\r\n{Other}")]
-    [InlineData("latin1", $"address|name|Straße\r{Acme}|acme ltd|Münzweg\r{Other}||")]
+    [InlineData("latin1", $"address|name|Straße\r{Acme}|Äcmé & Ltd.|Münzweg\r{Other}||")]
     public void Payees_are_read_as_spreadsheets_save_them(string encoding, string text)
     {
         var payees = PayeeSheet.Of(Encoding.GetEncoding(encoding).GetBytes(text), list: null).Value;
@@ -30,6 +30,7 @@ public sealed class PayeeSheetTests
     [InlineData("name,address\nacme,8.61734E+39", "line 2: a spreadsheet has made a number")]
     [InlineData($"name,address\n\"acme,{Acme}\nother,{Other}", "line 2: its quotes don't match")]
     [InlineData($"address,wallet\n{Acme},{Other}", "two columns mean 'address'")]
+    [InlineData($"name,address\n東京,{Acme}", "line 2: write the name in the letters a to z")]
     [InlineData("name,address\n", "no row follows the header")]
     [InlineData("PK\u0003\u0004", "this is a workbook")]
     public void No_row_is_left_out_in_silence(string text, string cause) =>

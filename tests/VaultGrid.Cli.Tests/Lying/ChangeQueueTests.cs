@@ -36,7 +36,7 @@ public sealed class ChangeQueueTests(LyingGrid grid, RunningApprover approver) :
                 "Add the payee third-one"
             ),
             ($"payee remove twice {Acme}", "remove-payee", new() { ["address"] = Acme }, $"Remove the payee {Acme}"),
-            ("price twice ETH 2900.5 USD", "price", Price("2900.5"), "Set the price of ETH to 2900.5 USD"),
+            ("price twice ETH 2900.5 USD", "price", Price("2900.5"), "Set the price of ETH to 2900.50 USD"),
             ("unfreeze twice", "lift", [], "Lift a freeze"),
         ];
 
@@ -164,6 +164,42 @@ public sealed class ChangeQueueTests(LyingGrid grid, RunningApprover approver) :
         await AskAsync(key, "price", Price("9000"));
 
         Assert.False((bool?)(await approver.CallAsync($"{key}/changes"))[2]!["isLost"]);
+    }
+
+    [Fact]
+    public async Task Terminal_lists_a_lift_once_and_shows_what_will_leave_and_pages_follow_the_place_that_took_effect()
+    {
+        var key = await CreateAsync("shown");
+        await approver.CallAsync($"{key}/freeze", new() { ["reason"] = "a leak" });
+        var theft = await Real.FileInvoiceAsync("shown");
+        await AskAsync(key, "price", Price("3100"));
+        var lift = await AskAsync(key, "lift", []);
+        var twin = (await ReadAsync(lift))["alternatives"]![0]!;
+
+        var inbox = (await User.RunAsync($"vaultgrid approve {As(2)}")).Output;
+        var hashes = $"--hash {lift["hash"]} --hash {twin["hash"]}";
+        var shown = (await User.RunAsync($"vaultgrid approve {IdOf(lift)} --yes {hashes} {As(2)}")).Error;
+
+        Assert.Equal([IdOf(lift)], new[] { IdOf(lift), IdOf(twin) }.Where(id => inbox.Contains($"{id}", StringComparison.Ordinal)));
+        Assert.Matches($"(?s)frozen: .*a leak.*{theft.Request.Id}", shown);
+        Assert.Equal(1, (await StatusAsync(twin)).Approvals);
+        await approver.CallAsync($"requests/{IdOf(lift)}/approve", new() { ["hash"] = (string?)lift["hash"] });
+        await UntilAsync(key, "done", "overtaken");
+        await Wait.UntilAsync("the other place has ended", async () => (await StatusAsync(twin)).State == "refused");
+        Assert.Equal($"{IdOf(lift)}", (string?)(await ReadAsync(twin))["leading"]);
+    }
+
+    [Fact]
+    public async Task Last_address_of_a_list_goes_as_soon_as_another_is_there()
+    {
+        var key = await CreateAsync("lonely");
+        var addition = await AskAsync(key, "add-payee", new() { ["address"] = Third, ["list"] = "vip" });
+        await AskAsync(key, "price", Price("3100"));
+
+        var removal = await AskAsync(key, "remove-payee", new() { ["address"] = Other });
+
+        Assert.Equal($"{IdOf(addition)}", (string?)removal["follows"]);
+        Assert.Single(removal["alternatives"]!.AsArray());
     }
 
     private static string As(int admin) =>

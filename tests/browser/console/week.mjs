@@ -51,7 +51,7 @@ step('three changes are open at once, and all take effect in whatever order they
   await sees('Approving this approves none of that');
   assert.equal(await main.locator('.differences p').count(), PAYEES.length);
   await inspectLayout('week-waiting');
-  await benApproves('Set the price of ETH to 3100 USD');
+  await benApproves('Set the price of ETH to 3100.00 USD');
   await isDone(payees);
   await benApproves('Remove the payee');
   await sees('Approved and carried out');
@@ -69,11 +69,11 @@ step('a price that a removal has overtaken says so, and is asked again with one 
   await until(`/v1/requests/${price.slice('request/'.length).split('?')[0]}`, ({ state }) => state === 'refused');
 
   await visit(ada);
-  await sees('Not in force: Set the price of ETH to 3200 USD');
+  await sees('Not in force: Set the price of ETH to 3200.00 USD');
   await inspectLayout('week-overtaken');
   await navigate(() => click('Ask again'));
   await approve();
-  await benApproves('Set the price of ETH to 3200 USD');
+  await benApproves('Set the price of ETH to 3200.00 USD');
   await sees('Approved and carried out');
 });
 

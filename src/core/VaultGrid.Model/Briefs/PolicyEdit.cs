@@ -65,7 +65,7 @@ public sealed class PolicyEdit
             _ when !KeepsRequests => null,
             (not [], [], [], [], [], []) => $"Add {Payees(Added, _after, "to")}",
             ([], not [], [], [], [], []) => $"Remove {Payees(Removed, _before, "from")}",
-            ([], [], [var price], [], [], []) => $"Set the price of {price.Symbol} to {price.Worth}",
+            ([], [], [var price], [], [], []) => $"Set the price of {price.Symbol} to {WithCents($"{price.Worth}")}",
             ([], [], not [], [], [], []) => $"Set the prices of {string.Join(", ", Prices.Select(price => price.Symbol))}",
             ([], [], [], [var phone], [], []) => $"Enrol a phone of {_after.Named(phone.Identity)}",
             ([], [], [], [], [], [_]) => "Lift a freeze",
@@ -126,6 +126,11 @@ public sealed class PolicyEdit
             && !Withdrawn.Any(policy.OwnPasskeys.Contains)
             && Lifted.All(policy.Lifts.Contains);
     }
+
+    private static string WithCents(string money) =>
+        money.Split(' ') is [var number, var currency] && $"{number}.".Split('.') is [var whole, var cents, ..]
+            ? $"{whole}.{cents.PadRight(2, '0')} {currency}"
+            : money;
 
     private static ImmutableArray<NamedAddress> AddressesOf(KeyPolicy policy) => policy.Rules?.Addresses ?? [];
 

@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using VaultGrid.Ceremony.Approvals;
 using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Requests;
+using VaultGrid.Client;
 
 namespace VaultGrid.Cli.Approvals;
 
@@ -37,7 +38,7 @@ internal sealed class ApproveCommand()
 
     protected override async Task<Report> DecideAsync(Invocation run, Sitting sitting, PendingRequest request, bool submits)
     {
-        CheckHash(run, request);
+        var hashes = CheckHash(run, request);
         request.CheckApprovable(run);
 
         var (approval, isSignOnly) = run.IsGiven(Admin.Signature) ? (TakeIn(run, request), false) : await SignAsync(run, sitting, request);
@@ -47,15 +48,26 @@ internal sealed class ApproveCommand()
         if (!submits)
             return report;
 
-        var status = await FiledRequests.SendAsync(run, request.File, () =>
-            run.Grid.ApproveAsync(request.Id, ApprovalFile.ForGrid(approval), run.Cancellation).OrEnd()
+        // A file is shown without the grid's queue, so nobody has read that it has other places.
+        await AnswerAlternativesAsync(
+            run,
+            report,
+            request,
+            hash => request.Status is not null && (hashes is [] || hashes.Contains(hash)),
+            other => SubmitAsync(run, other, Approver.Approve(other.File.Request, sitting.Signer, sitting.Key).OrEnd())
         );
+        var status = await SubmitAsync(run, request, approval);
         json["status"] = await ListedRequests.JsonAsync(run, status, request.File);
         return report.Field("the request has", status.Approvals == 1 ? "1 approval" : $"{status.Approvals} approvals");
     }
 
+    private static Task<RequestStatus> SubmitAsync(Invocation run, PendingRequest request, Approval approval) =>
+        FiledRequests.SendAsync(run, request.File, () =>
+            run.Grid.ApproveAsync(request.Id, ApprovalFile.ForGrid(approval), run.Cancellation).OrEnd()
+        );
+
     // An id is the requester's choice and binds no bytes: a relay can answer with any request under it. Only a reader or a hash notices.
-    private void CheckHash(Invocation run, PendingRequest request)
+    private List<Hash256> CheckHash(Invocation run, PendingRequest request)
     {
         var hashes = run.Get(_hashes)
             .Select(text =>
@@ -71,6 +83,7 @@ internal sealed class ApproveCommand()
             throw CommandEndedException.Refused(
                 new Refusal(RefusalCode.RequestConflict, $"request {request.Id} has the hash {request.Hash}, which no --hash names")
             );
+        return hashes;
     }
 
     private async Task<(Approval Approval, bool IsSignOnly)> SignAsync(Invocation run, Sitting sitting, PendingRequest request)

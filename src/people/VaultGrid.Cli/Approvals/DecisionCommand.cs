@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using VaultGrid.Cli.Approvers;
 using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Requests;
 
@@ -62,7 +63,41 @@ internal abstract class DecisionCommand(string name, string noun, string descrip
         var view = request.Status is { } status
             ? await _names.AskAsync(run, request.File.Request, status)
             : _names.Read(run, request.File.Request, request.Path);
-        return new Report(new JsonObject()).AddAll(RequestText.Lines(request.File, run.Now, view));
+        var report = new Report(new JsonObject()).AddAll(RequestText.Lines(request.File, run.Now, view));
+        if (request.Status is not null)
+            await ChangeContext.AddAsync(run, report, request);
+        return report;
+    }
+
+    /// <summary>Gives the same answer to the same change at its other places. They come first, since this request may end them.</summary>
+    /// <param name="run">The command.</param>
+    /// <param name="report">Gets a line for each.</param>
+    /// <param name="request">What was decided on.</param>
+    /// <param name="maySign">False for a hash that the options rule out.</param>
+    /// <param name="answer">Signs and submits.</param>
+    protected async Task AnswerAlternativesAsync(
+        Invocation run,
+        Report report,
+        PendingRequest request,
+        Predicate<Hash256> maySign,
+        Func<PendingRequest, Task> answer
+    )
+    {
+        foreach (var (id, hash) in (await KeyCheck.OfChangeAsync(run, request.File)).Alternatives)
+        {
+            try
+            {
+                var other = await PendingRequest.FetchAsync(run, id);
+                var isSigned = other.Hash == hash && maySign(hash) && !run.IsGiven(Admin.Signature);
+                if (isSigned)
+                    await answer(other);
+                report.Field("also filed as", isSigned ? $"{id}, which has your {noun} too" : $"{id}, which still lacks your {noun}");
+            }
+            catch (CommandEndedException ended) when (ended.Exit == ExitCode.Refused)
+            {
+                report.Field("also filed as", $"{id}, which took no {noun}: {ended.Message}");
+            }
+        }
     }
 
     /// <summary>Says what was signed, and writes it where <c>--out</c> says.</summary>

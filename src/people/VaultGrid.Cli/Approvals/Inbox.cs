@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
+using VaultGrid.Cli.Approvers;
 using VaultGrid.Cli.Requests;
 using VaultGrid.Client;
 using VaultGrid.Model.Certificates;
@@ -51,15 +52,39 @@ internal static class Inbox
 
     private static async Task<(List<RequestId> Ids, bool HasMore)> WaitingAsync(Invocation run, string admin)
     {
-        var (ids, query) = (new List<RequestId>(), new RequestQuery { Awaits = admin, Limit = PageQuery.LimitMax });
+        var (listed, query) = (new List<RequestStatus>(), new RequestQuery { Awaits = admin, Limit = PageQuery.LimitMax });
         var pages = 0;
         do
         {
             var page = await run.Grid.ListRequestsAsync(query, run.Cancellation).OrEnd();
-            ids.AddRange(page.Items.Select(item => item.RequestId));
+            listed.AddRange(page.Items);
             query = query with { After = page.Next };
-        } while (query.After is not null && ids.Count < MostShown && ++pages < MostPages);
+        } while (query.After is not null && listed.Count < MostShown && ++pages < MostPages);
+
+        var ids = listed.ConvertAll(item => item.RequestId);
+        var changes = listed.Take(MostShown).Where(item => item.Action == "change-policy");
+        foreach (
+            var change in changes.GroupBy(item => (item.Key, item.Expires)).Where(alike => alike.Count() > 1).SelectMany(alike => alike)
+        )
+        {
+            // One answer goes to all the places of a change, so it is listed once.
+            if (await LeadingAsync(run, change.RequestId) is { } leading && ids.Contains(leading))
+                ids.Remove(change.RequestId);
+        }
+
         return ([.. ids.Distinct().Take(MostShown).Reverse()], query.After is not null || ids.Count > MostShown);
+    }
+
+    private static async Task<RequestId?> LeadingAsync(Invocation run, RequestId id)
+    {
+        try
+        {
+            return (await KeyCheck.OfChangeAsync(run, (await PendingRequest.FetchAsync(run, id)).File)).Leading;
+        }
+        catch (CommandEndedException unread) when (unread.Exit == ExitCode.Refused)
+        {
+            return null;
+        }
     }
 
     private static string? WorthOf(Request request, byte[]? document, KeyPolicy? policy) =>
@@ -67,8 +92,8 @@ internal static class Inbox
             ? MoneyText.Of(RequestReadings.Of(sign, document, rules.Book).SelectMany(reading => reading.Effects), rules)
             : null;
 
-    // One that can't be read must not hide the others.
-    private static async Task<JsonNode> AddAsync(Invocation run, Report report, RequestId id)
+    /// <summary>Adds a request in short. One that can't be read must not hide the others.</summary>
+    public static async Task<JsonNode> AddAsync(Invocation run, Report report, RequestId id)
     {
         try
         {

@@ -1,12 +1,10 @@
 using System.Text.Json.Nodes;
 using VaultGrid.Ceremony.Approvals;
-using VaultGrid.Cli.Approvers;
 using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Requests;
 using VaultGrid.Client;
 using VaultGrid.Model.Certificates;
 using VaultGrid.Model.Json;
-using VaultGrid.WebConsole;
 
 namespace VaultGrid.Cli.Approvals;
 
@@ -44,11 +42,14 @@ internal sealed class RejectCommand()
         if (!submits)
             return report.Line("it takes effect once the grid has it: vaultgrid request submit FILE --rejection FILE");
 
-        // Looked for first: a request that is closed has no place in its key's queue.
-        var others = await KeyCheck.AlternativesAsync(run, request.File);
+        await AnswerAlternativesAsync(
+            run,
+            report,
+            request,
+            _ => true,
+            other => SubmitAsync(run, other, Approver.Reject(other.File.Request, reason, sitting.Signer, sitting.Key).OrEnd())
+        );
         var status = await SubmitAsync(run, request, rejection);
-
-        report.AddAll((await RejectAlternativesAsync(run, sitting, others, reason)).Parts);
 
         // A request that was fetched and not read is only the grid's copy.
         json["status"] = await ListedRequests.JsonAsync(run, status, request.Status is not null && run.Get(Yes) ? null : request.File);
@@ -60,26 +61,6 @@ internal sealed class RejectCommand()
 
     private static Task<RequestStatus> SubmitAsync(Invocation run, PendingRequest request, Rejection rejection) =>
         FiledRequests.SendAsync(run, request.File, () => RejectionFile.SubmitAsync(run, request.File, rejection));
-
-    // The same change in another place of its key's queue may have this administrator's approval.
-    private async Task<Report> RejectAlternativesAsync(Invocation run, Sitting sitting, IEnumerable<Alternative> others, string reason)
-    {
-        var report = new Report(new JsonObject());
-        foreach (var other in others)
-        {
-            var twin = await PendingRequest.FetchAsync(run, other.RequestId);
-            if (run.IsGiven(Admin.Signature) || twin.Hash != other.Hash)
-            {
-                report.Field("also filed as", $"{other.RequestId}; reject that too");
-                continue;
-            }
-
-            _ = await SubmitAsync(run, twin, Approver.Reject(twin.File.Request, reason, sitting.Signer, sitting.Key).OrEnd());
-            report.Field("also rejected", $"{other.RequestId}, the same change in another place");
-        }
-
-        return report;
-    }
 
     private async Task<Rejection> SignAsync(Invocation run, Sitting sitting, PendingRequest request, string reason)
     {

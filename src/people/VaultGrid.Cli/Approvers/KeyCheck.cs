@@ -19,6 +19,9 @@ internal sealed record KeyCheck(bool IsVerified)
 
     public Hash256? LiftedKey { get; init; }
 
+    /// <summary>Another request for the same change, which is further on.</summary>
+    public RequestId? Leading { get; init; }
+
     // Repairs and restores are approved just when their key's holders can't answer, so those aren't asked.
     public static async Task<KeyCheck> OfAsync(Invocation run, Request request, byte[]? document)
     {
@@ -28,7 +31,7 @@ internal sealed record KeyCheck(bool IsVerified)
         {
             var key = await AdministeredKeys.FindAsync(run, request.ExistingKey()!.Value, request.Cluster);
             if (request is ChangePolicyRequest change)
-                return await OfChangeAsync(run, key, change, document);
+                return await InQueueAsync(run, key, change, document);
             return key.Policy.Governs(request) ? new KeyCheck(IsVerified: true) { Policies = [key.Policy] } : Outdated(key);
         }
         catch (CommandEndedException unverified)
@@ -37,9 +40,9 @@ internal sealed record KeyCheck(bool IsVerified)
         }
     }
 
-    /// <summary>The other requests for the same change of a policy; none where the key can't be verified.</summary>
-    public static async Task<IReadOnlyList<Alternative>> AlternativesAsync(Invocation run, RequestFile file) =>
-        file.Request.Request is ChangePolicyRequest change ? (await OfAsync(run, change, file.Document)).Alternatives : [];
+    /// <summary>The same for a change of a policy. Any other request gets an empty check, without a call.</summary>
+    public static async Task<KeyCheck> OfChangeAsync(Invocation run, RequestFile file) =>
+        file.Request.Request is ChangePolicyRequest change ? await OfAsync(run, change, file.Document) : new KeyCheck(IsVerified: false);
 
     private static KeyCheck Unverified(string why) => new(IsVerified: false) { Warnings = [why] };
 
@@ -48,12 +51,13 @@ internal sealed record KeyCheck(bool IsVerified)
             $"it was not written for the policy that '{key.Policy.KeyId}' has now, so it can't be approved, and its names may be false"
         );
 
-    private static async Task<KeyCheck> OfChangeAsync(Invocation run, NamedKey key, ChangePolicyRequest change, byte[]? document)
+    private static async Task<KeyCheck> InQueueAsync(Invocation run, NamedKey key, ChangePolicyRequest change, byte[]? document)
     {
         var queue = await ChangeQueue.ReadOrEmptyAsync(run, key.Key, key.Policy);
+        var leading = LeadingOf(queue, change.Id);
         if (queue.PlaceOf(change) is not { } place || change.Policy != change.Replaces)
-            return Outdated(key);
-        var check = new KeyCheck(IsVerified: true) { Policies = [key.Policy, place.Policy] };
+            return Outdated(key) with { Leading = leading };
+        var check = new KeyCheck(IsVerified: true) { Policies = [key.Policy, place.Policy], Leading = leading };
         if (!KeyPolicy.Parse(document).Is(out var next, out _) || next.Hash() != change.NextPolicy)
             return check;
 
@@ -67,6 +71,13 @@ internal sealed record KeyCheck(bool IsVerified)
             LiftedKey = lifted is [] ? null : key.Key,
         };
     }
+
+    private static RequestId? LeadingOf(ChangeQueue queue, RequestId id) =>
+        queue.Changes.FirstOrDefault(listed => listed.Request.Id == id) is { } own
+        && ChangeLine.Leading(queue, own) is var leading
+        && leading != own
+            ? leading.Request.Id
+            : null;
 
     private static IEnumerable<SummaryLine> FactsOf(ChangeQueue.Place place, int alternatives)
     {

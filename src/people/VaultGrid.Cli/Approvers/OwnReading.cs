@@ -16,6 +16,8 @@ internal static class OwnReading
         var context = await RequestView.AskAsync(run, request, pending.Status!);
         var view = new RequestView(context) { Warnings = PinnedSites.Warnings(run, request) }.WithComparisons(run, file.Request);
         var check = pending.TakesApprovals ? await KeyCheck.OfAsync(run, request, file.Document) : new KeyCheck(IsVerified: false);
+        if (pending.Status is { State: "refused", Refusal.Code: "policy.superseded" })
+            check = check with { Leading = (await KeyCheck.OfChangeAsync(run, file)).Leading };
         context = view.Context with { InForce = [.. view.Context.InForce, .. check.Policies.Select(policy => policy.ToUtf8())] };
         try
         {
@@ -43,6 +45,7 @@ internal static class OwnReading
                 SigningKey = (request as SignRequest)?.ExistingKey()?.ToString(),
                 LiftedKey = check.LiftedKey,
                 Alternatives = check.Alternatives,
+                Leading = check.Leading,
 
                 // The grid could call a request closed just to be spared the checks.
                 IsApprovable = isRead && check.IsVerified,

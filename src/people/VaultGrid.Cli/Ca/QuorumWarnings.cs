@@ -1,4 +1,6 @@
+using System.Text.Json.Nodes;
 using VaultGrid.Ceremony.Authorities;
+using VaultGrid.Cli.Approvals;
 using VaultGrid.Cli.Approvers;
 using VaultGrid.Cli.Guides.Places;
 using VaultGrid.Cli.Requests;
@@ -18,36 +20,49 @@ internal static class QuorumWarnings
         if (SharedFolder.Sound(home.Admins, AdminsInForce.Read) is not { } admins)
             return;
         var approvers = new PolicyApprovers(admins, authorities.RevokedAdmins().Select(certificate => certificate.Key.Hash));
-        Warn(
-            run,
-            $"the administrators in {home.Admins}",
-            approvers,
-            ", and do that before you publish this list: enclaves never forget it"
-        );
+        Warn(run, $"the administrators in {home.Admins}", approvers);
     }
 
-    /// <summary>Of the keys that the grid lists. Advice must not hold up the lists, so a grid that doesn't tell gets none.</summary>
-    public static async Task AfterPublishingAsync(Invocation run, IReadOnlyList<RoleCertificate> revoked)
+    /// <summary>
+    /// Of the keys that the grid lists. Only a person at a terminal is asked: lists that a script held up would expire, and stop payments.
+    /// </summary>
+    public static async Task BeforePublishingAsync(Invocation run, IReadOnlyList<RoleCertificate> revoked)
     {
+        var ending = revoked is [] ? [] : await EndingAsync(run, [.. revoked.Select(each => each.Key.Hash)]);
+        if (ending is not [] && !Console.IsInputRedirected)
+        {
+            var shown = new Report(new JsonObject()).Field("the quorum ends for", string.Join(", ", ending));
+            Confirmation.AskBeforeLoss(run, shown, yes: false, "publish all the same?");
+        }
+    }
+
+    // Warns of each key, and answers those that still have the quorum which these revocations end.
+    private static async Task<List<KeyId>> EndingAsync(Invocation run, List<Hash256> revoked)
+    {
+        var ending = new List<KeyId>();
         try
         {
-            foreach (var key in revoked is [] ? [] : await AdministeredKeys.ClaimedAsync(run, _ => true))
-                Warn(
-                    run,
-                    $"key {key.Name}",
-                    new(KeyPolicy.Parse(key.PolicyDocument.Span).Value, revoked.Select(each => each.Key.Hash)),
-                    ""
-                );
+            var known = (await run.Grid.ListRevokedAdminsAsync(run.Cancellation).OrEnd()).Items.Select(admin => admin.Key).ToList();
+            foreach (var key in await AdministeredKeys.ClaimedAsync(run, policy => new PolicyApprovers(policy, known).HasQuorum))
+            {
+                var approvers = new PolicyApprovers(KeyPolicy.Parse(key.PolicyDocument.Span).Value, revoked);
+                Warn(run, $"key {key.Name}", approvers);
+                if (!approvers.HasQuorum)
+                    ending.Add(key.Name);
+            }
         }
         catch (CommandEndedException untold)
         {
             run.Screen.Progress($"note: run 'vaultgrid doctor' to see who can still approve; this command can't: {untold.Message}");
         }
+
+        return ending;
     }
 
-    private static void Warn(Invocation run, string subject, PolicyApprovers approvers, string ifGone)
+    private static void Warn(Invocation run, string subject, PolicyApprovers approvers)
     {
+        var urgency = approvers.HasQuorum ? "" : " before this list is published: enclaves never forget it";
         if (approvers.Revoked is not [])
-            run.Screen.Progress($"warning: {subject}: {approvers.Problem}; {WayOut}{(approvers.HasQuorum ? "" : ifGone)}");
+            run.Screen.Progress($"warning: {subject}: {approvers.Problem}; {WayOut}{urgency}");
     }
 }

@@ -29,11 +29,11 @@ internal sealed class GridRoutineCommand()
 
         var clashes = new List<Refusal>();
         var bundle = await NewestBundleAsync(run, parcel, trusted, clashes);
+        await Ca.QuorumWarnings.BeforePublishingAsync(run, parcel.RevokedAdmins);
         var published = await run.Grid.PublishAuthoritiesAsync(new AuthorityFile(bundle.ToPem()), run.Cancellation).OrEnd();
         KeepOwnBundle(run);
         var report = await new RenewedNodes(run, parcel, bundle).InstallAsync(published);
         await holders.TellGridAsync(report);
-        await Ca.QuorumWarnings.AfterPublishingAsync(run, parcel.RevokedAdmins);
         await ExpiryText.AddNextAsync(run, report);
         report = await PublishedLists.ConfirmAsync(run, bundle, published, report);
         if (clashes.Count == 0)

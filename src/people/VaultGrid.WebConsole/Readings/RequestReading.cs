@@ -37,6 +37,9 @@ internal sealed record RequestReading(
     /// <summary>In the approver: the other requests for the same change, which get the same answer.</summary>
     public IReadOnlyList<Alternative> Alternatives { get; init; } = [];
 
+    /// <summary>In the approver: another request for the same change, which is further on. Pages show that one.</summary>
+    public RequestId? Leading { get; init; }
+
     /// <summary>The permits by which approvals can have it signed, as the rules spell them.</summary>
     public IReadOnlyList<string> Permits { get; init; } = [];
 

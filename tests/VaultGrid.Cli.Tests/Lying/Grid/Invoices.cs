@@ -10,9 +10,9 @@ internal static class Invoices
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     /// <summary>Files a request for a signature of the first cluster's treasury.</summary>
-    public static async Task<RequestDocument> FileInvoiceAsync(this LocalVaultGrid grid)
+    public static async Task<RequestDocument> FileInvoiceAsync(this LocalVaultGrid grid, string keyId = "treasury")
     {
-        var key = (await grid.Client.GetKeyAsync(new ClusterId(1), KeyId.Parse("treasury"), Cancel)).Value;
+        var key = (await grid.Client.GetKeyAsync(new ClusterId(1), KeyId.Parse(keyId), Cancel)).Value;
         var request = RequestDocument.Of(
             new SignRequest
             {

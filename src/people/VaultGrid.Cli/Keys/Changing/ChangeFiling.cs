@@ -11,11 +11,11 @@ internal static class ChangeFiling
     public static async Task<FiledProposal> FileAsync(Invocation run, ClusterId cluster, KeyTerms key, KeyAction action, RequestTerms terms)
     {
         var queue = await ChangeQueue.ReadAsync(run, key.Key, key.Policy).OrEnd();
-        var now = action(queue.InForce);
-        var urgency = now.Is(out var direct, out _) ? PolicyEdit.Between(queue.InForce, direct.Next)?.Urgency : null;
-        var places = queue.PlacesFor(urgency ?? EditUrgency.None);
+        var places = queue.PlacesFor(action);
         var place = places[0];
-        var proposal = now.Refusal is null ? action(place.Policy).OrEnd("after the key's open changes") : action(place.Policy).OrEnd();
+        var proposal = action(queue.InForce).Refusal is null
+            ? action(place.Policy).OrEnd("after the key's open changes")
+            : action(place.Policy).OrEnd();
         var first = await SubmitAsync(place, proposal.Next, terms);
 
         var alternatives = new List<RequestId>();

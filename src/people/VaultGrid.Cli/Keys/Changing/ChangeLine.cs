@@ -19,8 +19,7 @@ internal sealed record ChangeLine(RequestId RequestId, string Title, string Purp
     /// <summary>A key's changes, newest first.</summary>
     public static List<ChangeLine> AllOf(ChangeQueue queue, DateTimeOffset now)
     {
-        var twins = queue.Changes.GroupBy(change => queue.Changes.First(change.IsTwinOf).Request.Id);
-        var changes = twins.Select(same => same.OrderBy(Rank).ThenBy(change => change.Next.Number).First()).Reverse().ToList();
+        var changes = queue.Changes.Select(change => Leading(queue, change)).Distinct().Reverse().ToList();
         return [.. changes.Select((change, age) => Of(change, IsRecent(change) && !IsMended(change, changes[..age])))];
 
         bool IsRecent(AskedChange change) =>
@@ -32,7 +31,10 @@ internal sealed record ChangeLine(RequestId RequestId, string Title, string Purp
                 : later.Exists(other => other.Edit is null && other.Request.Purpose == change.Request.Purpose);
     }
 
-    // The request that says most of its twins.
+    /// <summary>Of all requests for a change, the one that says most.</summary>
+    public static AskedChange Leading(ChangeQueue queue, AskedChange change) =>
+        queue.Changes.Where(change.IsTwinOf).MinBy(twin => (Rank(twin), twin.Next.Number))!;
+
     private static int Rank(AskedChange change) =>
         Array.IndexOf(["done", "open", "waiting", "rejected", "expired", "refused", "overtaken"], StateOf(change));
 

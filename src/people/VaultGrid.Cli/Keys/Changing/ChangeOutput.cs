@@ -16,7 +16,7 @@ internal static class ChangeOutput
         if (filed.Follows is { } ahead)
             report.Field("follows", $"{ahead}");
         foreach (var alternative in filed.Alternatives)
-            report.Field("also filed as", $"{alternative}, in case another open change comes first; approve that too");
+            report.Field("also filed as", $"{alternative}, in case another open change comes first");
         return report.Line("filed; it takes effect once the quorum has approved it, in the approver or with 'vaultgrid approve'");
     }
 

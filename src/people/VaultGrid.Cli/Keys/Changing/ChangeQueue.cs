@@ -62,14 +62,16 @@ internal sealed class ChangeQueue
     public static async Task<ChangeQueue> ReadOrEmptyAsync(Invocation run, Hash256 key, KeyPolicy inForce) =>
         (await ReadAsync(run, key, inForce)).Is(out var queue, out _) ? queue : new ChangeQueue(inForce, []);
 
-    /// <summary>The places for which a change is filed, nearest first.</summary>
-    public List<Place> PlacesFor(EditUrgency urgency)
+    /// <summary>The places for which a change is filed, nearest first. A list's last address can go only behind a new one.</summary>
+    public List<Place> PlacesFor(KeyAction action)
     {
         var last = Places.MaxBy(place => place.Ahead.Count)!;
-        if (urgency == EditUrgency.None)
+        var fitting = Places.Where(place => action(place.Policy).Refusal is null).ToList();
+        var urgency = fitting is [var nearest, ..] ? PolicyEdit.Between(nearest.Policy, action(nearest.Policy).Value.Next)?.Urgency : null;
+        if (urgency is null or EditUrgency.None)
             return [last];
         var first = Places.SelectMany(place => place.Ahead).Where(change => change.Edit?.Urgency >= urgency).Distinct().ToList();
-        var behind = Places.Where(place => first.TrueForAll(change => place.Ahead.Any(change.IsTwinOf)));
+        var behind = fitting.Where(place => first.TrueForAll(change => place.Ahead.Any(change.IsTwinOf)));
         return [.. behind.Take(MaxPlaces - 1).Append(last).Distinct()];
     }
 

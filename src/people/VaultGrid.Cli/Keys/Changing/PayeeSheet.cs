@@ -1,3 +1,4 @@
+using System.Text;
 using System.Text.RegularExpressions;
 using VaultGrid.Cli.Wallets;
 using VaultGrid.Client;
@@ -9,6 +10,13 @@ internal static partial class PayeeSheet
 {
     // A policy holds far fewer payees than fit in here.
     public const int MaxBytes = 200 * 1024;
+
+    private const int MaxNameLength = 24;
+
+    // Each begins with the plain letter. Without ICU, Normalize decomposes nothing.
+    private static readonly string[] Accented = "aàáâãäåăą cçćč dď eèéêëęě gğ iìíîïı lł nñńň oòóôõöøő rř sśşšș tţťț uùúûüůű yýÿ zźżž".Split(
+        ' '
+    );
 
     private static readonly string[] AddressNames = ["address", "wallet address", "wallet", "to"],
         NameNames = ["name", "payee", "payee name"],
@@ -46,6 +54,8 @@ internal static partial class PayeeSheet
                 return row.Fault("the address is missing; remove rows of sums and notes");
             if (SheetAmounts.IsScientific(row[address]))
                 return row.Fault("a spreadsheet has made a number of the address: format the column as text, and enter it again");
+            if (NameOf(row[name]) is { } folded && (folded is not [>= 'a' and <= 'z', ..] || !Ascii.IsValid(folded)))
+                return row.Fault("write the name in the letters a to z, with or without accents, and begin it with one");
         }
 
         return rows.ConvertAll(row => new NewPayee(row[address], NameOf(row[name]), row[list] is "" ? usualList : row[list])
@@ -54,14 +64,25 @@ internal static partial class PayeeSheet
         });
     }
 
-    // People write 'Acme Ltd'. Approvers read the name that comes of it.
-    private static string? NameOf(string cell) => cell is "" ? null : Blanks().Replace(cell, "-").ToLowerInvariant();
+    // People write 'Müller & Söhne Ltd.'. Approvers read the name that comes of it.
+    private static string? NameOf(string cell)
+    {
+        var letters = string.Concat(Accents().Replace(cell, "").ToLowerInvariant().Select(Unaccented));
+        var name = Gaps().Replace(letters, "-").TrimStart('-');
+        return cell is "" ? null : name[..Math.Min(name.Length, MaxNameLength)].TrimEnd('-');
+    }
+
+    private static string Unaccented(char letter) =>
+        letter == 'ß' ? "ss" : $"{Array.Find(Accented, group => group.Contains(letter, StringComparison.Ordinal))?[0] ?? letter}";
 
     private static int? Column(SheetRow header, string[] names) => Columns(header, names).Cast<int?>().FirstOrDefault();
 
     private static IEnumerable<int> Columns(SheetRow header, string[] names) =>
         Enumerable.Range(0, header.Cells.Length).Where(at => PayoutColumns.IsAmong(header[at], names));
 
-    [GeneratedRegex(@"\s+")]
-    private static partial Regex Blanks();
+    [GeneratedRegex(@"\p{M}")]
+    private static partial Regex Accents();
+
+    [GeneratedRegex(@"[^\p{L}\p{N}]+")]
+    private static partial Regex Gaps();
 }

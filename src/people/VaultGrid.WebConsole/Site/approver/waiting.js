@@ -43,7 +43,8 @@ export function waitingCard({ requests, unread, ownCalls }, refresh) {
   /** @type {Record<string, (request: ReadRequest) => unknown>} */
   const ofRequests = {
     Payment: request => [link(`request/${request.requestId}`, headline(request)), request.reading && aside(quoted(request.reading.purpose))],
-    Approvals: request => [approvalsInShort(request), aside('Ordered by ', said(who(request.caller)))],
+    Approvals: approvalsInShort,
+    'Ordered by': request => said(who(request.caller)),
     Action: right(reject),
   };
 

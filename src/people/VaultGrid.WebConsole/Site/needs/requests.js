@@ -20,13 +20,12 @@ export async function askOpenRequests(caller) {
   const unread = waiting.toSorted((one, other) => Date.parse(one.expires) - Date.parse(other.expires));
 
   // Those that only wait for a delay or a limit can still be rejected, but must not hide one that lacks approvals.
-  const [lacking, approved, alternatives] = [[], [], new Set()];
+  const [lacking, approved, ids] = [[], [], new Set(waiting.map(request => request.requestId))];
   while (unread.length > 0 && lacking.length < SHOWN && approved.length < MAX_READ) {
     const read = await withReadings(unread.splice(0, SHOWN));
     for (const request of read) {
       // One answer goes to all the places of a change, so it is listed once.
-      if (alternatives.has(request.requestId)) continue;
-      request.reading?.alternatives.forEach(other => alternatives.add(other.requestId));
+      if (ids.has(request.reading?.leading)) continue;
       (isApproved(request) ? approved : lacking).push(request);
     }
   }

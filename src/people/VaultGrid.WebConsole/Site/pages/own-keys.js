@@ -16,7 +16,7 @@ import { h } from '../ui/dom.js';
 import { card, failure, fold, heading, link, notice, row, spread } from '../ui/layout.js';
 import { later } from '../ui/live.js';
 import { table } from '../ui/table.js';
-import { said, sentence } from '../ui/text.js';
+import { count, said, sentence } from '../ui/text.js';
 
 const EVERY_MS = 15_000;
 const HELD = ['refused', 'waiting', 'frozen'];
@@ -56,7 +56,7 @@ const frozenCards = (key, { freezes, waiting }, refresh) => [
 const quorumCard = ({ quorum, approvers, quorumProblem }) =>
   card(
     'Who can approve',
-    h('p', {}, `It takes ${quorum} of `, said(approvers.join(', ')), '.'),
+    h('p', {}, `It takes ${count(quorum, 'approval')}. Who can give one: `, said(approvers.join(', ') || 'nobody'), '.'),
     quorumProblem && notice('warn', hearsay(sentence(quorumProblem))),
   );
 

@@ -5,7 +5,7 @@ import { warningsOfProposal } from '../approver/forms.js';
 import { askLifted, askStanding, liftCards, standingCards } from '../approver/standing.js';
 import { isApprover } from '../host.js';
 import { approvers, nameOf } from '../requests/approvers.js';
-import { brief, lines } from '../requests/brief.js';
+import { brief, isTechnical, lines } from '../requests/brief.js';
 import { decision } from '../requests/decision.js';
 import { hearsay } from '../requests/hearsay.js';
 import { nodeFacts, paymentCard, requestCard } from '../requests/outcome.js';
@@ -56,7 +56,7 @@ const fingerprint = hash =>
 
 function draw(request) {
   const { status, reading, payment, ofKey } = request;
-  const technical = [{ label: 'request', value: status.requestId }, ...reading.facts.filter(line => line.label === 'from'), ...reading.details];
+  const technical = [{ label: 'request', value: status.requestId }, ...reading.facts.filter(line => line.label === 'from' || isTechnical(line)), ...reading.details];
   const ownWarnings = warningsOfProposal(status.requestId).filter(text => !reading.warnings.includes(text));
   const buttons = isApprover ? ownDecision(request) : decision(request);
   const asked = h('section', { class: 'card brief' }, ending(request), brief(request), ownWarnings.map(warning), buttons);
@@ -73,7 +73,7 @@ export default async function ({ args: [id], query, caller, rights, live }) {
 
   // Whoever has just asked for a change knows its hash.
   const hashes = new Set(query.getAll('hash'));
-  let told, lifted;
+  let told, lifted, lift;
 
   function drawAndTell(request, refresh) {
     // Whoever has read the first request would press Approve for the second.
@@ -82,11 +82,13 @@ export default async function ({ args: [id], query, caller, rights, live }) {
     if (news(request) !== told) announce(news(request));
     told = news(request);
     lifted = request.reading.liftedKey;
+    if (request.status.state !== 'open') lift?.remove();
+    if (request.status.state === 'refused' && request.reading.leading) location.replace(`#/request/${request.reading.leading}`);
     return draw({ ...request, caller, rights, passkeys, refresh, result });
   }
   const page = await live(() => ask(id), drawAndTell, EVERY_MS);
 
   // It stands first, and is there before the button is: nobody lifts a freeze without having seen what then leaves.
-  const lift = lifted && (await live(() => askLifted(lifted), liftCards, LIFT_EVERY_MS).catch(failure));
+  if (lifted) lift = await live(() => askLifted(lifted), liftCards, LIFT_EVERY_MS).catch(failure);
   return [result, lift, page];
 }

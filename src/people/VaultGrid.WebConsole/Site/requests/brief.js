@@ -18,6 +18,8 @@ function fact({ label, value: told }) {
   return [label, /^(account|asked by|judged by|worth now|admins of .+)$/.test(label) ? wholly(value) : said(value)];
 }
 
+export const isTechnical = line => line.label === 'gives way';
+
 export const lines = some => facts(some.map(fact));
 
 /** The account's name is the grid's word, and its key is signed; the path is a technical detail. */
@@ -28,7 +30,7 @@ function payer(path, account, payment) {
 
 /** The facts that are no effects, with one for who pays and one for all fees. */
 function termsOf({ status, reading, payment }) {
-  const all = reading.facts.filter(line => !isEffect(line));
+  const all = reading.facts.filter(line => !isEffect(line) && !isTechnical(line));
   const [path, account] = ['from', 'account'].map(label => all.find(line => line.label === label));
   const parts = reading.maxFees.length > 0 ? all.filter(isFeePart) : [];
   function merged(line) {
@@ -68,7 +70,8 @@ function otherRequest({ headline }) {
 /** One line for each address, behind all its lists: a payee's name is a list too. */
 function byAddress(entries) {
   const groups = Map.groupBy(entries, entry => entry.slice(entry.indexOf(' ')));
-  return [...groups].map(([listed, same]) => same.map(entry => entry.split(' ')[0]).join(', ') + listed);
+  const lists = same => same.map(entry => entry.split(' ')[0]).toSorted((one, other) => (one === 'book') - (other === 'book'));
+  return [...groups].map(([listed, same]) => lists(same).join(', ') + listed).toSorted();
 }
 
 function difference(same) {

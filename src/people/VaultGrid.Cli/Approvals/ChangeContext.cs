@@ -1,0 +1,42 @@
+using VaultGrid.Cli.Approvers;
+using VaultGrid.Cli.Keys;
+using VaultGrid.Client;
+
+namespace VaultGrid.Cli.Approvals;
+
+/// <summary>What the terminal shows of a filed change beside its own bytes, as its page does.</summary>
+internal static class ChangeContext
+{
+    private const int MaxWaitingShown = 50;
+
+    public static async Task AddAsync(Invocation run, Report report, PendingRequest request)
+    {
+        if (await KeyCheck.OfChangeAsync(run, request.File) is not { IsVerified: true } check)
+            return;
+        foreach (var fact in check.Facts)
+            report.Field(fact.Label, fact.Value);
+        foreach (var warning in check.Warnings)
+            report.Field("warning", warning);
+        if (check.LiftedKey is { } key)
+            await AddLiftAsync(run, report, request.File.Request.Request.Cluster, key);
+    }
+
+    private static async Task AddLiftAsync(Invocation run, Report report, ClusterId cluster, Hash256 key)
+    {
+        report.Line("-- what leaves after the lift, says the grid --");
+        foreach (var freeze in (await run.Grid.GetFreezesAsync(cluster, key, run.Cancellation).OrEnd()).Items)
+            report.Field("frozen", KnownFreezes.Describe(freeze));
+
+        var open = await Listing
+            .AllAsync(page => run.Grid.ListRequestsAsync(page, run.Cancellation), new RequestQuery { State = "open" })
+            .OrEnd();
+        var waiting = open.Where(listed => listed.Key == key && listed.Action == "sign")
+            .OrderByDescending(listed => listed.Approvals)
+            .ToList();
+        foreach (var listed in waiting.Take(MaxWaitingShown))
+            _ = await Inbox.AddAsync(run, report.Line($"{listed.RequestId}"), listed.RequestId);
+        report.Line(
+            $"waiting requests: {waiting.Count}; reject those that you doubt first. Clients' own calls go on too, within their permits"
+        );
+    }
+}
