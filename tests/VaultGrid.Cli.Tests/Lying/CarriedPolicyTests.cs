@@ -36,10 +36,9 @@ public sealed class CarriedPolicyTests(LyingGrid grid) : LyingGridTest(grid)
         await User.RunAsync("vaultgrid key policy carried --refresh 9d --purpose rival --out rival.json");
         var rival = (string)(await User.JsonAsync("vaultgrid request submit rival.json"))["requestId"]!;
         await User.EnactAsync("vaultgrid key policy carried --refresh 20d --keep-requests");
-        Assert.Contains(
-            "another change came first",
-            (await User.RunAsync($"vaultgrid request show {rival}")).Output,
-            StringComparison.Ordinal
+        Assert.Matches(
+            "another change (came|of 'carried' took effect) first",
+            (await User.RunAsync($"vaultgrid request show {rival}")).Output
         );
         await User.FailAsync("vaultgrid key price carried ETH 1 USD --after rival.json --out late.json", "another change has ended");
 

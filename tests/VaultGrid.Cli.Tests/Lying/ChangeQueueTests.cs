@@ -17,27 +17,27 @@ public sealed class ChangeQueueTests(LyingGrid grid, RunningApprover approver) :
     [Fact]
     public async Task Terminal_and_browser_ask_for_the_same_policy_with_the_same_warnings()
     {
-        var key = await CreateAsync("twice");
+        var key = await CreateAsync("both-ways");
         await File.WriteAllTextAsync(User.PathOf("payees.csv"), $"name;address\nThird One;{Third}\n", Cancel);
         await approver.CallAsync($"{key}/freeze", new() { ["reason"] = "a leak" });
         Relay.Change("GET /clusters/1/freezes/*", told => told["items"]![0]!["reason"] = "invented");
         (string Command, string Form, JsonObject Typed, string Title)[] actions =
         [
             (
-                $"payee add twice {Third} --name third",
+                $"payee add both-ways {Third} --name third",
                 "add-payee",
                 new() { ["address"] = Third, ["name"] = "third" },
                 "Add the payee third"
             ),
             (
-                "payee add twice --file payees.csv",
+                "payee add both-ways --file payees.csv",
                 "add-payees",
                 new() { ["file"] = Hex.Encode(Encoding.UTF8.GetBytes($"name,address\nthird-one,{Third}")) },
                 "Add the payee third-one"
             ),
-            ($"payee remove twice {Acme}", "remove-payee", new() { ["address"] = Acme }, $"Remove the payee {Acme}"),
-            ("price twice ETH 2900.5 USD", "price", Price("2900.5"), "Set the price of ETH to 2900.50 USD"),
-            ("unfreeze twice", "lift", [], "Lift a freeze"),
+            ($"payee remove both-ways {Acme}", "remove-payee", new() { ["address"] = Acme }, $"Remove the payee {Acme}"),
+            ("price both-ways ETH 2900.5 USD", "price", Price("2900.5"), "Set the price of ETH to 2900.50 USD"),
+            ("unfreeze both-ways", "lift", [], "Lift a freeze"),
         ];
 
         foreach (var (command, form, typed, title) in actions)

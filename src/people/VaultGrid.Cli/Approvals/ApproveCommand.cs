@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using VaultGrid.Ceremony.Approvals;
+using VaultGrid.Cli.Approvers;
 using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Requests;
 using VaultGrid.Client;
@@ -48,15 +49,17 @@ internal sealed class ApproveCommand()
         if (!submits)
             return report;
 
+        var others = (await KeyCheck.OfChangeAsync(run, request.File)).Alternatives;
+        var status = await SubmitAsync(run, request, approval);
+
         // A file is shown without the grid's queue, so nobody has read that it has other places.
         await AnswerAlternativesAsync(
             run,
             report,
-            request,
+            others,
             hash => request.Status is not null && (hashes is [] || hashes.Contains(hash)),
             other => SubmitAsync(run, other, Approver.Approve(other.File.Request, sitting.Signer, sitting.Key).OrEnd())
         );
-        var status = await SubmitAsync(run, request, approval);
         json["status"] = await ListedRequests.JsonAsync(run, status, request.File);
         return report.Field("the request has", status.Approvals == 1 ? "1 approval" : $"{status.Approvals} approvals");
     }

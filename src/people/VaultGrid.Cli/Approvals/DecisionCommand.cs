@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
-using VaultGrid.Cli.Approvers;
 using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Requests;
+using VaultGrid.WebConsole;
 
 namespace VaultGrid.Cli.Approvals;
 
@@ -69,21 +69,21 @@ internal abstract class DecisionCommand(string name, string noun, string descrip
         return report;
     }
 
-    /// <summary>Gives the same answer to the same change at its other places. They come first, since this request may end them.</summary>
+    /// <summary>Gives the same answer to the same change at its other places.</summary>
     /// <param name="run">The command.</param>
     /// <param name="report">Gets a line for each.</param>
-    /// <param name="request">What was decided on.</param>
+    /// <param name="others">As they were before the first answer, which may have ended them.</param>
     /// <param name="maySign">False for a hash that the options rule out.</param>
     /// <param name="answer">Signs and submits.</param>
     protected async Task AnswerAlternativesAsync(
         Invocation run,
         Report report,
-        PendingRequest request,
+        IEnumerable<Alternative> others,
         Predicate<Hash256> maySign,
         Func<PendingRequest, Task> answer
     )
     {
-        foreach (var (id, hash) in (await KeyCheck.OfChangeAsync(run, request.File)).Alternatives)
+        foreach (var (id, hash) in others)
         {
             try
             {

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using VaultGrid.Ceremony.Approvals;
+using VaultGrid.Cli.Approvers;
 using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Requests;
 using VaultGrid.Client;
@@ -42,14 +43,15 @@ internal sealed class RejectCommand()
         if (!submits)
             return report.Line("it takes effect once the grid has it: vaultgrid request submit FILE --rejection FILE");
 
+        var others = (await KeyCheck.OfChangeAsync(run, request.File)).Alternatives;
+        var status = await SubmitAsync(run, request, rejection);
         await AnswerAlternativesAsync(
             run,
             report,
-            request,
+            others,
             _ => true,
             other => SubmitAsync(run, other, Approver.Reject(other.File.Request, reason, sitting.Signer, sitting.Key).OrEnd())
         );
-        var status = await SubmitAsync(run, request, rejection);
 
         // A request that was fetched and not read is only the grid's copy.
         json["status"] = await ListedRequests.JsonAsync(run, status, request.Status is not null && run.Get(Yes) ? null : request.File);

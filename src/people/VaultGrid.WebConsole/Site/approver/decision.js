@@ -19,9 +19,11 @@ async function send({ status, reading, refresh }, verb, typed) {
   const dialog = document.querySelector('dialog[open]');
   const answer = ({ requestId, hash }) => post(`/console/api/requests/${requestId}/${verb}`, { ...typed, hash });
   try {
-    // The others come first: this one may end them. One that has ended meanwhile needs no answer.
+    // Any of them may take effect, and so end the others. One that has ended meanwhile needs no answer.
     for (const other of reading.alternatives) await answer(other).catch(unlessEnded);
-    await answer({ requestId: status.requestId, hash: reading.hash });
+    await answer({ requestId: status.requestId, hash: reading.hash }).catch(problem => {
+      if (reading.alternatives.length === 0 || problem.code !== 'policy.superseded') throw problem;
+    });
   } catch (problem) {
     await refresh();
     if (dialog.open) throw problem;
