@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.Json.Nodes;
+using VaultGrid.Cli.Files;
 using VaultGrid.Client;
 using VaultGrid.Crypto;
 using VaultGrid.Model;
@@ -200,6 +201,38 @@ public sealed class ChangeQueueTests(LyingGrid grid, RunningApprover approver) :
 
         Assert.Equal($"{IdOf(addition)}", (string?)removal["follows"]);
         Assert.Single(removal["alternatives"]!.AsArray());
+        Assert.Null((string?)(await AskAsync(key, "remove-payee", new() { ["address"] = Acme }))["follows"]);
+    }
+
+    [Fact]
+    public async Task Approval_of_a_lift_goes_to_no_place_before_a_removal_and_a_lift_is_asked_for_once()
+    {
+        var key = await CreateAsync("sneaked");
+        await approver.CallAsync($"{key}/freeze", new() { ["reason"] = "a leak" });
+        await User.RunAsync("vaultgrid key unfreeze sneaked --out first.json");
+        await AskAsync(key, "remove-payee", new() { ["address"] = Acme });
+        var lift = await AskAsync(key, "lift", []);
+        var (shown, first) = (
+            RequestDocument.Parse((await StatusAsync(lift)).Request!.Value.Span).Value.Request,
+            RequestFile.Read(User.PathOf("first.json"))
+        );
+        var sneaked = RequestDocument.Of(first.Request.Request with { Purpose = shown.Purpose, Expires = shown.Expires });
+
+        Assert.Equal("state.conflict", (string?)(await AskAsync(key, "lift", []))["code"]);
+        Assert.Null((await Real.Client.SubmitAsync(new RequestSubmission(sneaked.Utf8, first.Document), Cancel)).Refusal);
+        Assert.Empty((await ReadAsync(lift))["alternatives"]!.AsArray());
+    }
+
+    [Fact]
+    public async Task Move_between_lists_keeps_its_order()
+    {
+        var key = await CreateAsync("moved");
+        var addition = await AskAsync(key, "add-payee", new() { ["address"] = Acme, ["list"] = "vip" });
+
+        var removal = await User.JsonAsync($"vaultgrid key payee remove moved {Acme} --list book");
+
+        Assert.Equal($"{IdOf(addition)}", (string?)removal["follows"]);
+        Assert.Equal($"Remove the payee {Acme} from the list book", ((string)(await ReadAsync(removal))["headline"]!).Split(" for ")[0]);
     }
 
     private static string As(int admin) =>

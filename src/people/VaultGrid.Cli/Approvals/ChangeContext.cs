@@ -11,14 +11,24 @@ internal static class ChangeContext
 
     public static async Task AddAsync(Invocation run, Report report, PendingRequest request)
     {
-        if (await KeyCheck.OfChangeAsync(run, request.File) is not { IsVerified: true } check)
+        if (request.File.Request.Request is not ChangePolicyRequest change)
             return;
+        var check = await KeyCheck.OfChangeAsync(run, request.File);
+        if (!check.IsListed)
+            report.Field("other changes", "not known: this change may be filed for other places too, which 'vaultgrid key changes' shows");
         foreach (var fact in check.Facts)
             report.Field(fact.Label, fact.Value);
-        foreach (var warning in check.Warnings)
+        foreach (var warning in check.IsVerified ? check.Warnings : [])
             report.Field("warning", warning);
-        if (check.LiftedKey is { } key)
-            await AddLiftAsync(run, report, request.File.Request.Request.Cluster, key);
+        try
+        {
+            if (check.LiftedKey is { } key)
+                await AddLiftAsync(run, report, change.Cluster, key);
+        }
+        catch (CommandEndedException untold)
+        {
+            report.Field("warning", $"the grid doesn't tell what will leave: {untold.Message}");
+        }
     }
 
     private static async Task AddLiftAsync(Invocation run, Report report, ClusterId cluster, Hash256 key)

@@ -30,6 +30,10 @@ internal static class Confirmation
     public static void AskBeforeLoss(Invocation run, Report what, bool yes, string question) =>
         Ask(run, what, yes, question, ("the loss of a key pair", "given up"), "move what depends on it, then give --yes");
 
+    /// <summary>The same before a revocation ends a quorum.</summary>
+    public static void AskBeforePublishing(Invocation run, Report what, string question) =>
+        Ask(run, what, yes: false, question, ("the end of a quorum", "published"));
+
     private static void Ask(
         Invocation run,
         Report what,

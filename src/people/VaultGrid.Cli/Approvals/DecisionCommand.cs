@@ -85,18 +85,22 @@ internal abstract class DecisionCommand(string name, string noun, string descrip
     {
         foreach (var (id, hash) in others)
         {
+            var other = await PendingRequest.FetchAsync(run, id);
+            var isAnswered = other.Hash == hash && maySign(hash) && !run.IsGiven(Admin.Signature);
             try
             {
-                var other = await PendingRequest.FetchAsync(run, id);
-                var isSigned = other.Hash == hash && maySign(hash) && !run.IsGiven(Admin.Signature);
-                if (isSigned)
+                if (isAnswered)
                     await answer(other);
-                report.Field("also filed as", isSigned ? $"{id}, which has your {noun} too" : $"{id}, which still lacks your {noun}");
             }
-            catch (CommandEndedException ended) when (ended.Exit == ExitCode.Refused)
+            catch (CommandEndedException ended) when (ended.Code is "policy.superseded" or "request.expired" or "request.rejected")
             {
-                report.Field("also filed as", $"{id}, which took no {noun}: {ended.Message}");
+                continue;
             }
+
+            report.Field("also filed as", isAnswered ? $"{id}, which has your {noun} too" : $"{id}, which still lacks your {noun}");
+            (report.Json["alternatives"] ??= new JsonArray())
+                .AsArray()
+                .Add((JsonNode)new JsonObject { ["request"] = $"{id}", ["answered"] = isAnswered });
         }
     }
 

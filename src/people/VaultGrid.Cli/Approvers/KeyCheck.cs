@@ -19,6 +19,9 @@ internal sealed record KeyCheck(bool IsVerified)
 
     public Hash256? LiftedKey { get; init; }
 
+    /// <summary>True where it was found in its key's queue, so that its alternatives are known.</summary>
+    public bool IsListed { get; init; }
+
     /// <summary>Another request for the same change, which is further on.</summary>
     public RequestId? Leading { get; init; }
 
@@ -57,7 +60,12 @@ internal sealed record KeyCheck(bool IsVerified)
         var leading = LeadingOf(queue, change.Id);
         if (queue.PlaceOf(change) is not { } place || change.Policy != change.Replaces)
             return Outdated(key) with { Leading = leading };
-        var check = new KeyCheck(IsVerified: true) { Policies = [key.Policy, place.Policy], Leading = leading };
+        var check = new KeyCheck(IsVerified: true)
+        {
+            Policies = [key.Policy, place.Policy],
+            Leading = leading,
+            IsListed = queue.Changes.Any(listed => listed.Request.Id == change.Id),
+        };
         if (!KeyPolicy.Parse(document).Is(out var next, out _) || next.Hash() != change.NextPolicy)
             return check;
 

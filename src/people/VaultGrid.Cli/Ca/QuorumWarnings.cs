@@ -26,13 +26,13 @@ internal static class QuorumWarnings
     /// <summary>
     /// Of the keys that the grid lists. Only a person at a terminal is asked: lists that a script held up would expire, and stop payments.
     /// </summary>
-    public static async Task BeforePublishingAsync(Invocation run, IReadOnlyList<RoleCertificate> revoked)
+    public static async Task BeforePublishingAsync(Invocation run, IReadOnlyList<RoleCertificate> revoked, bool yes)
     {
         var ending = revoked is [] ? [] : await EndingAsync(run, [.. revoked.Select(each => each.Key.Hash)]);
-        if (ending is not [] && !Console.IsInputRedirected)
+        if (ending is not [] && !yes && !Console.IsInputRedirected)
         {
             var shown = new Report(new JsonObject()).Field("the quorum ends for", string.Join(", ", ending));
-            Confirmation.AskBeforeLoss(run, shown, yes: false, "publish all the same?");
+            Confirmation.AskBeforePublishing(run, shown, "publish all the same?");
         }
     }
 

@@ -18,6 +18,7 @@ internal sealed class GridRoutineCommand()
         "Where the renewed certificates of people, clients and relays go",
         "renewed"
     );
+    private readonly Option<bool> _yes = Inputs.Flag("--yes", "Don't ask on a terminal before a revocation ends a key's quorum");
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
@@ -29,7 +30,7 @@ internal sealed class GridRoutineCommand()
 
         var clashes = new List<Refusal>();
         var bundle = await NewestBundleAsync(run, parcel, trusted, clashes);
-        await Ca.QuorumWarnings.BeforePublishingAsync(run, parcel.RevokedAdmins);
+        await Ca.QuorumWarnings.BeforePublishingAsync(run, parcel.RevokedAdmins, run.Get(_yes));
         var published = await run.Grid.PublishAuthoritiesAsync(new AuthorityFile(bundle.ToPem()), run.Cancellation).OrEnd();
         KeepOwnBundle(run);
         var report = await new RenewedNodes(run, parcel, bundle).InstallAsync(published);

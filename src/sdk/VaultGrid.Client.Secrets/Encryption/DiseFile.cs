@@ -44,7 +44,9 @@ public static class DiseFile
             var length = await plaintext
                 .ReadAtLeastAsync(first, first.Length, throwOnEndOfStream: false, cancellationToken)
                 .ConfigureAwait(false);
-            if (length > Direct || DiseSeal.LooksLikeOne(first.AsSpan(0, length)))
+
+            // Encrypted directly, a message of a file key's length could be given a payload and passed off as the second form.
+            if (length is > Direct or FileKeyWrap.KeyLength || DiseSeal.LooksLikeOne(first.AsSpan(0, length)))
             {
                 await output.WriteAsync(Head(SealedForm).ToArray(), cancellationToken).ConfigureAwait(false);
                 using var whole = new PrefixedStream(first.AsMemory(0, length), plaintext);

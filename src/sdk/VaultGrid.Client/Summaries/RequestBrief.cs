@@ -87,6 +87,8 @@ public sealed record RequestBrief(
             facts.Add(new SummaryLine("open requests", Differences.OpenRequests(next)));
             if (context.Status?.State == "open" && context.HasOvertaken(next))
                 warnings.Insert(0, $"another change came first, {GridsWord}, so this one can't take effect: ask for it again");
+            else if (context.Status is { State: "refused", Refusal: { Code: "policy.superseded" } ended })
+                warnings.Insert(0, $"it has ended, {GridsWord}: {ended.Detail}");
         }
 
         var judge = context.JudgeOf(request);

@@ -37,10 +37,10 @@ public sealed class DiseFileTests(SharedGrid site) : IClassFixture<SharedGrid>, 
             Assert.Equal((RefusalCode.InputMalformed, 0), await RefusalAsync(file[..length]));
     }
 
-    [Fact]
-    public async Task Message_that_looks_like_a_seal_comes_back_whole_also_through_a_pipe()
+    [Theory, InlineData(16), InlineData(64)]
+    public async Task Message_that_looks_like_a_key_or_a_seal_is_sealed_and_comes_back_through_a_pipe(int more)
     {
-        byte[] message = [.. "VaultGrid/dise/3"u8, .. Plain[..64]];
+        byte[] message = [.. "VaultGrid/dise/3"u8, .. Plain[..more]];
         var file = await EncryptAsync(message);
 
         Assert.Equal(3, file[16]);

@@ -39,6 +39,8 @@ internal sealed record Seat(ClusterId Cluster, Hash256? Key, KeyPolicy Policy)
             _ = await run.Grid.ListKeysAsync(line.Cluster, new PageQuery(), run.Cancellation).OrEnd();
         }
 
+        // It also takes a refused listing of shared keys for an empty one.
+        _ = await run.Grid.SharedKeys.ListAsync(new SharedKeyQuery(), run.Cancellation).OrEnd();
         var keys = await AdministeredKeys.ClaimedAsync(run, _ => true);
         return [.. seats, .. keys.Select(key => new Seat(key.Cluster, key.Key, KeyPolicy.Parse(key.PolicyDocument.Span).Value))];
     }

@@ -40,6 +40,8 @@ internal sealed record AskedChange(RequestStatus Status, ChangePolicyRequest Req
         };
     }
 
+    public bool GoesBefore(PolicyEdit later) => Edit?.Urgency >= later.Urgency;
+
     /// <summary>True for one change that was filed for several places in the queue, and for the request itself.</summary>
     public bool IsTwinOf(AskedChange other) =>
         Request.Id == other.Request.Id

@@ -67,11 +67,13 @@ internal sealed class ChangeQueue
     {
         var last = Places.MaxBy(place => place.Ahead.Count)!;
         var fitting = Places.Where(place => action(place.Policy).Refusal is null).ToList();
-        var urgency = fitting is [var nearest, ..] ? PolicyEdit.Between(nearest.Policy, action(nearest.Policy).Value.Next)?.Urgency : null;
-        if (urgency is null or EditUrgency.None)
+        var edits = fitting.ConvertAll(place => PolicyEdit.Between(place.Policy, action(place.Policy).Value.Next));
+        if (edits is not [{ Urgency: not EditUrgency.None } edit, ..] || !edits.TrueForAll(edit.IsSameAs))
             return [last];
-        var first = Places.SelectMany(place => place.Ahead).Where(change => change.Edit?.Urgency >= urgency).Distinct().ToList();
-        var behind = fitting.Where(place => first.TrueForAll(change => place.Ahead.Any(change.IsTwinOf)));
+
+        // A lift waits for every removal. A removal waits for none that is itself behind something less urgent.
+        var first = Places.Where(place => edit.Urgency == EditUrgency.Lift || place.Ahead.All(ahead => ahead.GoesBefore(edit)));
+        var behind = fitting.Where(place => first.All(other => place.Keeps(other, edit)));
         return [.. behind.Take(MaxPlaces - 1).Append(last).Distinct()];
     }
 
@@ -108,6 +110,7 @@ internal sealed class ChangeQueue
         bool IsAlternative(AskedChange other) =>
             PlaceOf(other.Request) is { } place
             && place.Ahead.All(ahead => ahead.Edit is not null)
+            && place.Keeps(PlaceOf(shown)!, edit)
             && RoutineChanges.Repeat(place.Policy, edit).Is(out var next, out _)
             && RequestDocument
                 .Of(shown with { Id = other.Request.Id, Policy = place.Hash, Replaces = place.Hash, NextPolicy = next.Hash() })
@@ -118,6 +121,10 @@ internal sealed class ChangeQueue
     internal sealed record Place(KeyPolicy Policy, IReadOnlyList<AskedChange> Ahead)
     {
         public Hash256 Hash { get; } = Policy.Hash();
+
+        /// <summary>True where an edit here overtakes nothing that it has to wait for at the other place.</summary>
+        public bool Keeps(Place other, PolicyEdit edit) =>
+            other.Ahead.Where(ahead => ahead.GoesBefore(edit)).All(ahead => Ahead.Any(ahead.IsTwinOf));
 
         // Behind a change of the administrators, other people would have to approve.
         public bool IsFollowedBy(AskedChange change) =>

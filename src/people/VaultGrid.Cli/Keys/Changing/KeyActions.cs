@@ -30,9 +30,11 @@ internal static class KeyActions
 
     public static KeyAction Lift(Hash256 key, FreezeStatus freeze) =>
         basis =>
-            (basis with { Lifts = basis.Lifts.Lifting(freeze.Client, freeze.Round) })
-                .Following(basis, keepsRequests: true)
-                .Then<Proposal>(next => new Proposal(next, [.. Doubts(key, basis, freeze)]));
+            basis.Lifts.Contains(new FreezeMark(freeze.Client, freeze.Round))
+                ? new Refusal(RefusalCode.StateConflict, "this freeze is lifted already")
+                : (basis with { Lifts = basis.Lifts.Lifting(freeze.Client, freeze.Round) })
+                    .Following(basis, keepsRequests: true)
+                    .Then<Proposal>(next => new Proposal(next, [.. Doubts(key, basis, freeze)]));
 
     /// <summary>
     /// A silo could invent a freeze, and keep its lift for a true one. But a removed administrator's freeze must be lifted too.
