@@ -25,7 +25,9 @@ public static class DiseFile
 
     private static ReadOnlySpan<byte> Magic => "VaultGrid/dise/1"u8;
 
-    /// <summary>Encrypts a stream from where it stands to its end. The holders are asked last: after a refusal, discard the output.</summary>
+    /// <summary>
+    /// Encrypts a stream from where it stands to its end. The holders are asked last: after a refusal, discard the output.
+    /// </summary>
     /// <returns>Who was no help, or what refused.</returns>
     public static async Task<Outcome<IReadOnlyList<Blame>>> EncryptAsync(
         SharedKeyCaller caller,

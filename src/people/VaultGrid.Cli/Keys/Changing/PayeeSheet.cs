@@ -13,10 +13,8 @@ internal static partial class PayeeSheet
 
     private const int MaxNameLength = 24;
 
-    // Each begins with the plain letter. Without ICU, Normalize decomposes nothing.
-    private static readonly string[] Accented = "aàáâãäåăą cçćč dď eèéêëęě gğ iìíîïı lł nñńň oòóôõöøő rř sśşšș tţťț uùúûüůű yýÿ zźżž".Split(
-        ' '
-    );
+    // Each group begins with the plain letter. Without ICU, Normalize decomposes nothing.
+    private const string Accented = "aàáâãäåăą cçćč dď eèéêëęě gğ iìíîïı lł nñńň oòóôõöøő rř sśşšș tţťț uùúûüůű yýÿ zźżž";
 
     private static readonly string[] AddressNames = ["address", "wallet address", "wallet", "to"],
         NameNames = ["name", "payee", "payee name"],
@@ -73,7 +71,9 @@ internal static partial class PayeeSheet
     }
 
     private static string Unaccented(char letter) =>
-        letter == 'ß' ? "ss" : $"{Array.Find(Accented, group => group.Contains(letter, StringComparison.Ordinal))?[0] ?? letter}";
+        letter == 'ß'
+            ? "ss"
+            : $"{Array.Find(Accented.Split(' '), group => group.Contains(letter, StringComparison.Ordinal))?[0] ?? letter}";
 
     private static int? Column(SheetRow header, string[] names) => Columns(header, names).Cast<int?>().FirstOrDefault();
 
