@@ -17,17 +17,19 @@ public sealed class SuccessionTests
         await user.EnactAsync($"vaultgrid key create early {NeedsTheLeaver}");
         await TakeTurnsAsync("officer operator admin/1 admin/2 admin/3 admin/1 operator");
         await user.EnactAsync($"vaultgrid key create late {NeedsTheLeaver}");
+        await TakeTurnsAsync("officer admin/4");
 
-        var stopped = await TakeTurnsAsync("officer admin/4 operator");
+        // In a process of its own, which the list of mistakes can switch.
+        var stopped = await TakeTurnsAsync("operator", "command vaultgrid");
 
         Assert.Contains("key late still lists", stopped, StringComparison.Ordinal);
         Assert.Empty((await grid.Real.Client.ListRevokedAdminsAsync(TestContext.Current.CancellationToken)).Value.Items);
         Assert.Contains("admin/4", (await user.RunAsync("vaultgrid key show early --cluster 1")).Output, StringComparison.Ordinal);
 
-        async Task<string> TakeTurnsAsync(string people)
+        async Task<string> TakeTurnsAsync(string people, string program = "vaultgrid")
         {
-            const string Turn = "vaultgrid grid replace-admin 3 4 succession --as $who --yes --told told.txt 2>&1 | tee -a told.txt";
-            return (await user.RunAsync($"for who in {people}; do {Turn}; done")).Output;
+            const string Turn = "grid replace-admin 3 4 succession --as $who --yes --told told.txt 2>&1 | tee -a told.txt";
+            return (await user.RunAsync($"for who in {people}; do {program} {Turn}; done")).Output;
         }
     }
 }

@@ -1,6 +1,7 @@
 using System.Buffers.Binary;
 using System.Security.Cryptography;
 using VaultGrid.Model.Wire;
+using VaultGrid.Protocols.Dise;
 
 namespace VaultGrid.Client.Secrets;
 
@@ -66,7 +67,7 @@ internal sealed class DiseEnvelopes(SharedKeyCaller caller, VerifiedKey key, Str
     {
         var start = ciphertext.Position;
         if (await ReadSealAsync(ciphertext).ConfigureAwait(false) is not { } encrypted)
-            return DiseFile.Malformed;
+            return new Refusal(RefusalCode.FileTruncated, "the file was cut, or its end was changed");
         if (!(await caller.DecryptAsync(key, encrypted, cancellation).ConfigureAwait(false)).Is(out var opened, out var refusal))
             return refusal;
         using var seal = opened.Value;
@@ -86,7 +87,7 @@ internal sealed class DiseEnvelopes(SharedKeyCaller caller, VerifiedKey key, Str
         return second.Hash == first.Hash ? Outcomes.Of(opened.Blamed) : Replaced;
     }
 
-    // Null where the file is too short for the length that it ends with.
+    // Null where the file ends with none.
     private async Task<byte[]?> ReadSealAsync(Stream ciphertext)
     {
         var room = ciphertext.Length - ciphertext.Position - sizeof(uint);
@@ -102,6 +103,6 @@ internal sealed class DiseEnvelopes(SharedKeyCaller caller, VerifiedKey key, Str
         var encrypted = new byte[length];
         ciphertext.Seek(-end.Length - length, SeekOrigin.End);
         await ciphertext.ReadExactlyAsync(encrypted, cancellation).ConfigureAwait(false);
-        return encrypted;
+        return DiseCiphertext.Parse(encrypted).Refusal is null ? encrypted : null;
     }
 }

@@ -34,7 +34,7 @@ public sealed class DiseFileTests(SharedGrid site) : IClassFixture<SharedGrid>, 
         Assert.Equal((RefusalCode.InputMalformed, 0), await RefusalAsync([.. Head(2), .. leading, .. forged]));
         Assert.Equal((RefusalCode.InputMalformed, 0), await RefusalAsync([.. Head(1), .. leading]));
         foreach (var length in new[] { 17, 20, 21, file.Length / 2, file.Length - 1 })
-            Assert.Equal((RefusalCode.InputMalformed, 0), await RefusalAsync(file[..length]));
+            Assert.Equal((RefusalCode.FileTruncated, 0), await RefusalAsync(file[..length]));
     }
 
     [Theory, InlineData(16), InlineData(64)]
