@@ -111,11 +111,13 @@ public sealed class AccountTests(WalletSite site) : WalletTests(site)
             (await nova.GetAccountAsync(account.Name, Cancellation)).Refusal
         );
 
-        // The grid's own checks tell of an account's chain, and of nothing to whom sees no account.
+        // The grid's own checks tell of an account's chain, and of no other account. Other tests open some in cluster 2.
         var chain = (await Site.Site.As("client/see").GetChecksAsync(Cancellation)).Value.Findings;
         Assert.Contains(chain, finding => finding.Check == "blocks");
         Assert.All(chain, finding => Assert.NotNull(finding.Account));
-        Assert.Empty((await Site.Site.As("client/nova").GetChecksAsync(Cancellation)).Value.Findings);
+        var told = (await Site.Site.As("client/nova").GetChecksAsync(Cancellation)).Value.Findings;
+        var own = (await nova.ListAccountsAsync(new() { Limit = PageQuery.LimitMax }, Cancellation)).Value.Items;
+        Assert.All(told, finding => Assert.Contains(own, seen => seen.Name == finding.Account));
 
         async Task<string> OpenToAsync(string caller)
         {
