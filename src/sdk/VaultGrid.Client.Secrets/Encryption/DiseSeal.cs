@@ -1,3 +1,5 @@
+using System.Security.Cryptography;
+
 namespace VaultGrid.Client.Secrets;
 
 /// <summary>What DiSE encrypts of a long message: its file key, and the hash of all that this key has encrypted.</summary>
@@ -9,7 +11,7 @@ internal static class DiseSeal
 
     /// <summary>True for a message that could pass for a seal. None is encrypted directly, so no file can be given another form.</summary>
     public static bool LooksLikeOne(ReadOnlySpan<byte> message) =>
-        message.Length == Length && PublicBytes.Equal(message[..Label.Length], Label);
+        message.Length == Length && CryptographicOperations.FixedTimeEquals(message[..Label.Length], Label);
 
     public static SecretBytes Of(Hash256 payload, SecretBytes fileKey)
     {
