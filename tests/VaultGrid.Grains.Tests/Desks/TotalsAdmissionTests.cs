@@ -77,6 +77,23 @@ public sealed class TotalsAdmissionTests : PayingDeskTests
     }
 
     [Fact]
+    public async Task Approved_payment_gets_no_nonce_while_a_keeper_does_not_state_its_count()
+    {
+        await OpenPayingDeskAsync("evm+quorum-total+slow-polls");
+        var asked = await AskAsync("approved", "2");
+        var keeper = Desk.Estate.Enclaves[0];
+        keeper.Pause();
+        Desk.Estate.Troubles[Part.Grid].IsSet = true;
+
+        await ApproveAsync(asked);
+        await World.SleepAsync(30);
+        Assert.Null((await GetAsync("approved")).Nonce);
+
+        keeper.Resume();
+        await UntilAsync("approved", Final);
+    }
+
+    [Fact]
     public async Task New_holder_that_missed_the_counts_takes_them_over_before_any_payment_needs_it()
     {
         await OpenPayingDeskAsync("evm+ecdsa+spare-node+total+slow-polls");

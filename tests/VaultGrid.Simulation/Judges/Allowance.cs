@@ -24,6 +24,11 @@ internal sealed record Allowance(string Name, string Page, string Words)
         "within a minute of the lift"
     );
     public static readonly Allowance KeeperIsDown = new(nameof(KeeperIsDown), Payments, "Bring them back, or cancel");
+    public static readonly Allowance HolderFailsWhileSigning = new(
+        nameof(HolderFailsWhileSigning),
+        "docs/reference/wallet.md",
+        "a holder whose count it needs, fails while it is signed"
+    );
     public static readonly Allowance PolicyAtOneNode = new(
         nameof(PolicyAtOneNode),
         "docs/more/keys.md",

@@ -38,6 +38,8 @@ internal sealed class SimulatedEnclave(World world, NodeId node, DirectoryInfo d
 
     public bool IsRunning => _running is not null;
 
+    public bool IsUp => IsRunning && _pause is null;
+
     public bool IsMember => _running?.Vault.State.Phase == EnclavePhase.Member;
 
     /// <summary>Ends when it isn't paused.</summary>

@@ -93,6 +93,7 @@ internal sealed class Withdrawals
             _ = await _signatures.AuthoriseAsync(one, payment);
 
         one.Status = payment;
+        one.HadNonceWithAllNodes |= payment.Nonce is not null && _desk.Estate.Enclaves.All(node => node.IsUp);
 
         // A Bitcoin batch is cancelled as a whole.
         one.MayBeCancelled |=

@@ -33,6 +33,9 @@ internal sealed class TotalView
     public IReadOnlyList<NodeId> Silent =>
         [.. _stated.Silent.Concat(_stated.All.Select(one => one.Said.Node)).Except(_counts.Select(one => one.Node))];
 
+    /// <summary>Those of <see cref="Silent"/> that didn't answer, or are behind.</summary>
+    public ImmutableArray<NodeId> Absent => _stated.Silent;
+
     /// <summary>The holders that can't answer for the past, and until when.</summary>
     public IEnumerable<(NodeId Node, DateTimeOffset Until)> Blind =>
         _counts.Where(one => one.Count.BlindUntil >= Now).Select(one => (one.Node, one.Count.BlindUntil));

@@ -27,6 +27,11 @@ internal sealed class AdmissionBook(TimeProvider time)
         Reason = ReasonKind.Contention,
     };
 
+    private static readonly Refusal KeeperIsAbsent = new(
+        RefusalCode.GridUnavailable,
+        "a node that is to sign it doesn't say what it has counted of a total; it is asked again"
+    );
+
     private readonly Dictionary<string, (TotalsClaim Claim, DateTimeOffset Admitted)> _open = [];
 
     // By total: the claims that were settled since the last reading began, which its counts may or may not have.
@@ -101,6 +106,10 @@ internal sealed class AdmissionBook(TimeProvider time)
         {
             if (!_counts.TryGetValue(name, out var total))
                 continue;
+
+            // The room of other holders is of no use to a payment that only its keepers may sign.
+            if (claim.NeedsFreshCounts && claim.Keepers.Intersect(total.View.Absent).Any())
+                return new(name, Refused.Of(KeeperIsAbsent));
             if (!claim.Keepers.IsEmpty)
                 total = new Counted(total.View.KeptBy(claim.Keepers));
 
