@@ -147,6 +147,23 @@ public sealed class GridCheckTests : PayingDeskTests
     }
 
     [Fact]
+    public async Task Deposit_of_another_asset_than_was_swept_last_warns_too()
+    {
+        await OpenPayingDeskAsync("evm+treasury+token+slow-polls");
+        var address = (await Business.Deposits.AddressAsync(Desk.Hot, World.Dice.For("customer"))).Address;
+        Chain.Ledger.Pay(address, Chain.Coin.Units(1));
+        await World.SleepAsync(40);
+        await InsistAsync("all is swept", async () => Setbacks.Unless(await Business.Deposits.SweepAsync(Desk.Hot) is [], "not yet"));
+
+        Chain.Assets[1].PayIn(address, 1000, Payer.Customer);
+        await World.SleepAsync(40);
+        Scene.Leap(TimeSpan.FromHours(27));
+        await World.SleepAsync(40);
+
+        Assert.Matches("deposit .* has waited for a sweep for 27 hours$", Assert.Single(await FaultsAsync("sweeps")));
+    }
+
+    [Fact]
     public async Task Webhook_whose_receiver_is_away_warns_until_its_events_have_arrived()
     {
         await OpenPayingDeskAsync("evm+webhook+slow-polls");

@@ -19,14 +19,18 @@ internal sealed class OverdueSweepCheck(ISweepStore store, TimeProvider time) : 
         var stuck =
             from sweep in sweeps
             where now - sweep.Begun > Findings.LongestNormalWait
-            select Warning(sweep.Account, $"sweep {sweep.Id} has not ended after {(now - sweep.Begun).InWords()}");
+            select Warning(sweep.Account, $"sweep {sweep.Id} has not ended after {(now - sweep.Begun).InWords()}", "start the sweeper");
         var unswept =
             from deposit in deposits
             where now - deposit.Changed > LongestQueue
-            select Warning(deposit.Account, $"deposit {deposit.Id} has waited for a sweep for {(now - deposit.Changed).InWords()}");
+            select Warning(
+                deposit.Account,
+                $"deposit {deposit.Id} has waited for a sweep for {(now - deposit.Changed).InWords()}",
+                $"start the sweeper, with a threshold for {deposit.Asset.Symbol}"
+            );
         return stuck.Concat(unswept).DefaultIfEmpty(Findings.Ok("the wallet", "no sweep is overdue"));
     }
 
-    private static CheckFinding Warning(string account, string cause) =>
-        Findings.OfAccount(CheckLevel.Warning, account, cause, $"start the sweeper; 'vaultgrid wallet sweeps {account}' says what waits");
+    private static CheckFinding Warning(string account, string cause, string remedy) =>
+        Findings.OfAccount(CheckLevel.Warning, account, cause, $"{remedy}; 'vaultgrid wallet sweeps {account}' says what waits");
 }

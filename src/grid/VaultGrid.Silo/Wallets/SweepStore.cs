@@ -9,10 +9,14 @@ namespace VaultGrid.Silo.Wallets;
 /// <summary>Sweeps as rows. A deposit's row names its sweep by number, so the queue is an index of those that name none.</summary>
 internal sealed class SweepStore(ISqlTables tables, IGrainStorageSerializer serializer) : ISweepStore
 {
+    // The condition of the queue's indexes.
+    private const string Unswept =
+        "sweep IS NULL AND kind = 'deposit' AND state = 'final' AND reference IS NOT NULL AND spent_in IS NULL AND screening IS NULL";
+
     // A held coin stays. A held deposit without a coin of its own keeps its whole address, unless it is blocked or frozen.
     // A subquery for one value is a probe for each address, whatever the planner knows.
-    private const string Queued = """
-        sweep IS NULL AND kind = 'deposit' AND state = 'final' AND reference IS NOT NULL AND spent_in IS NULL AND screening IS NULL
+    private const string Queued = $"""
+        {Unswept}
         AND (
             SELECT 1 FROM wallet_movement AS keeping
             WHERE account = wallet_movement.account AND address = wallet_movement.address AND state = 'final'
@@ -151,20 +155,25 @@ internal sealed class SweepStore(ISqlTables tables, IGrainStorageSerializer seri
             cancellationToken
         );
 
+    // The recursion hops from asset to asset in the index of piles, and so over the dust.
     // Adding zero keeps the planner from walking all of the account's deposits in order of number.
     public Task<IReadOnlyList<Movement>> ListNextAsync(CancellationToken cancellationToken) =>
         AllAsync<Movement>(
             new(
                 $"""
-                WITH swept AS MATERIALIZED (
+                WITH RECURSIVE queues (name, queue) AS (
+                    SELECT name, (SELECT asset FROM wallet_movement WHERE account = name AND {Unswept} ORDER BY asset LIMIT 1)
+                    FROM wallet_account
+                    WHERE NOT hidden AND (SELECT 1 FROM wallet_sweep WHERE account = name ORDER BY number LIMIT 1) IS NOT NULL
+                    UNION ALL
                     SELECT name, (
-                        SELECT asset FROM wallet_movement WHERE account = name AND sweep IS NOT NULL ORDER BY sweep DESC LIMIT 1) AS last_asset
-                    FROM wallet_account WHERE NOT hidden)
+                        SELECT asset FROM wallet_movement WHERE account = name AND asset > queue AND {Unswept} ORDER BY asset LIMIT 1)
+                    FROM queues WHERE queue IS NOT NULL)
                 SELECT record FROM wallet_movement WHERE id IN (
                     SELECT (
-                        SELECT id FROM wallet_movement WHERE account = name AND asset = last_asset AND pile = 'z' AND {Queued}
+                        SELECT id FROM wallet_movement WHERE account = name AND asset = queue AND pile = 'z' AND {Queued}
                         ORDER BY number + 0 LIMIT 1)
-                    FROM swept WHERE last_asset IS NOT NULL)
+                    FROM queues WHERE queue IS NOT NULL)
                 """
             ),
             cancellationToken

@@ -43,7 +43,7 @@ public interface ISweepStore
     /// <summary>The oldest sweep of each account that has not ended.</summary>
     Task<IReadOnlyList<Sweep>> ListOldestAsync(CancellationToken cancellationToken);
 
-    /// <summary>Each account's oldest deposit in the queue, in the asset of its last sweep, unless a pass has found it too small.</summary>
+    /// <summary>Of each account that has swept, and each asset: the oldest queued deposit that no pass has found too small.</summary>
     Task<IReadOnlyList<Movement>> ListNextAsync(CancellationToken cancellationToken);
 
     /// <summary>The newest sweep of a <see cref="Sweep.Place"/>.</summary>
