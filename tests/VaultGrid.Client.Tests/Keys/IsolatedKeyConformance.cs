@@ -17,13 +17,15 @@ public abstract class IsolatedKeyConformance(KeyGrid grid, Specimen specimen, Us
 
     protected override int Approvers => devices.Length;
 
+    protected virtual SigningAlgorithm Scheme => Specimen.Algorithm.InPolicies!.Value;
+
     protected override async Task<KeyReference> CreateAsync()
     {
         var name = NewName().ToString();
         UserCommand create =
             nodes.Length == 1
                 ? new UserCommand.CreateKey(name)
-                : new UserCommand.GenerateKey(name, Specimen.Algorithm.InPolicies!.Value, 2, [.. nodes.Select(node => node.Identity)]);
+                : new UserCommand.GenerateKey(name, Scheme, 2, [.. nodes.Select(node => node.Identity)]);
         await IsolatedSite.ChangeAsync(create, nodes, devices);
         return new KeyReference.Isolated(name);
     }
@@ -57,6 +59,19 @@ public sealed class IsolatedTaprootKeyTests(KeyGrid grid, IsolatedSite site)
         site.Tablet,
         site.Nodes
     );
+
+[Collection<IsolatedNodes>]
+public sealed class IsolatedEcdsaKeyTests(KeyGrid grid, IsolatedSite site)
+    : IsolatedKeyConformance(
+        grid,
+        new(KeyCustody.Isolated, KeyType.Secp256k1, SigningAlgorithm.EthereumTransaction, "m/0/7"),
+        [site.Tablet],
+        site.Laptop,
+        site.Nodes
+    )
+{
+    protected override SigningAlgorithm Scheme => SigningAlgorithm.EcdsaSecp256k1;
+}
 
 [Collection<IsolatedNodes>]
 public sealed class IsolatedEd25519KeyTests(KeyGrid grid, IsolatedSite site)

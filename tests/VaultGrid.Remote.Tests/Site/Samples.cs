@@ -53,6 +53,13 @@ internal static class Samples
         return copy;
     }
 
+    public static SecretBytes Flipped(SecretBytes secret, Index at)
+    {
+        var copy = new byte[secret.Length];
+        secret.CopyTo(copy);
+        return SecretBytes.Take(Flipped(copy, at));
+    }
+
     public static string Refused<T>(RefusalCode code, Outcome<T> outcome)
         where T : notnull
     {

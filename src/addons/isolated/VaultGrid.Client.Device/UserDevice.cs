@@ -168,8 +168,9 @@ public sealed partial class UserDevice : IDisposable
 
         // Of several copies one signs, the last that was asked. The history names it, for its log to be checked.
         var signers = nodes;
-        var parts = key.View.IsShared
-            ? await new SharedSigning(Platforms, proposal, key).RunAsync(sign.Subject, cancellationToken)
+        var parts =
+            key.View.IsSharedEcdsa() ? await new SharedEcdsaSigning(Platforms, proposal, key).RunAsync(sign.Subject, cancellationToken)
+            : key.View.IsShared ? await new SharedSigning(Platforms, proposal, key).RunAsync(sign.Subject, cancellationToken)
             : (await AnyCopyAsync(key, Asking, cancellationToken)).Then(bytes => Wired.Parse<Several<PartSignature>>(bytes));
 
         // Another device has changed something: the next proposal goes by what is in force.

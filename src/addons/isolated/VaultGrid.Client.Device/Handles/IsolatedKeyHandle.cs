@@ -15,13 +15,14 @@ internal sealed class IsolatedKeyHandle(UserDevice device, RemoteKey key) : KeyH
             !view.IsShared ? KeyKind.Bip32
             : view.Algorithm == SigningAlgorithm.Ed25519 ? KeyKind.Ed25519
             : KeyKind.Taproot;
+        var algorithms = view.IsSharedEcdsa() ? EcdsaExchange.Algorithms : kind.Algorithms();
         return new KeyDescription
         {
             Reference = new KeyReference.Isolated(view.Name),
             Name = view.Name,
             Custody = KeyCustody.Isolated,
             Type = kind == KeyKind.Ed25519 ? KeyType.Ed25519 : KeyType.Secp256k1,
-            Algorithms = [.. kind.Algorithms().Where(algorithm => algorithm.Family() is not SignOnlyFamily).Select(KeyAlgorithm.Of)],
+            Algorithms = [.. algorithms.Where(algorithm => algorithm.Family() is not SignOnlyFamily).Select(KeyAlgorithm.Of)],
             Derivation = view.IsShared ? KeyDerivation.NonHardened : KeyDerivation.Hardened,
         };
     }

@@ -16,6 +16,7 @@ internal static class CommandCheck
             UserCommand.GenerateKey generate when ThresholdParameters.Of(nodes.Count, generate.Signers - 1).Refusal is not null => Wrong(
                 "a key in shares has 2 signers of at least 3 nodes, 3 of at least 5, or 4 of 7"
             ),
+            UserCommand.GenerateKey generate => ShareSchemes.Misfit(generate.Algorithm, generate.Signers),
             UserCommand.ChangeDevices change => change.Devices.Checked().Refusal,
             UserCommand.Sign { Subject.Content.Length: > Envelope.ContentLimit } => new Refusal(
                 RefusalCode.InputTooLarge,

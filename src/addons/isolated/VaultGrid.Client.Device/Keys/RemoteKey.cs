@@ -38,7 +38,7 @@ public sealed record RemoteKey(KeyView View, IReadOnlyList<NodeCard> Nodes)
             ? [most]
             : keys;
 
-    /// <summary>Of a key in shares: the key that signs at a path, which has no hardened steps.</summary>
+    /// <summary>Of a taproot or ed25519 key in shares: the key that signs at a path, which has no hardened steps.</summary>
     public Outcome<SigningKey> AccountAt(DerivationPath path, TaprootTweak? tweak = null) =>
         Shares
             .Then(shared => SigningKey.Of(Suite, shared).Derive(path.Steps))

@@ -1,4 +1,3 @@
-using VaultGrid.Protocols;
 using VaultGrid.Protocols.Frost;
 
 namespace VaultGrid.Client.Device;
@@ -9,12 +8,7 @@ namespace VaultGrid.Client.Device;
 /// </summary>
 internal sealed class SharedSigning(DevicePlatforms platforms, Proposal proposal, RemoteKey key)
 {
-    private readonly List<NodeCard> _holders = [.. key.Nodes.Where(node => key.View.Holders.Contains(node.Identity.Id))];
-    private readonly HashSet<NodeCard> _excused = [];
-    private Refusal _failure = new(
-        RefusalCode.SessionAborted,
-        $"'{key.View.Name}' signs with {key.Signers} of its nodes, and fewer are at hand"
-    );
+    private readonly HolderPool _pool = new(platforms, proposal, key);
 
     public async Task<Outcome<Several<PartSignature>>> RunAsync(Signable subject, CancellationToken cancellationToken)
     {
@@ -28,7 +22,7 @@ internal sealed class SharedSigning(DevicePlatforms platforms, Proposal proposal
             accounts.Add(account);
         }
 
-        while (_holders.Count >= key.Signers)
+        while (_pool.Holders.Count >= key.Signers)
         {
             var signers = await CommitAsync(accounts, cancellationToken);
             if (signers.Count < key.Signers)
@@ -55,28 +49,25 @@ internal sealed class SharedSigning(DevicePlatforms platforms, Proposal proposal
                 ]);
         }
 
-        return _failure;
+        return _pool.Failure;
     }
 
     private async Task<Dictionary<NodeCard, NonceCommitment[]>> CommitAsync(List<SigningKey> accounts, CancellationToken cancellationToken)
     {
-        using var enough = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         var signers = new Dictionary<NodeCard, NonceCommitment[]>();
-        await foreach (var asked in Task.WhenEach([.. _holders.Select(node => AskAsync(node, [], enough.Token))]))
+        await foreach (var (node, answer) in _pool.OpenAsync(_pool.Holders, cancellationToken))
         {
-            var (node, answer) = await asked;
             var read = answer.Then(round =>
                 RoundPart.Split(round, accounts.Count, (bytes, place) => NonceCommitment.Parse(accounts[place].Suite.Group, bytes))
             );
-            if (read.Is(out var own, out var refusal) && own.All(commitment => commitment.Party == PartyOf(node)))
+            if (read.Is(out var own, out var refusal) && own.All(commitment => commitment.Party == _pool.PartyOf(node)))
                 signers[node] = own;
             else
-                LeaveOut(node, refusal);
+                _pool.LeaveOut(node, refusal);
             if (signers.Count == key.Signers)
                 break;
         }
 
-        await enough.CancelAsync();
         return signers;
     }
 
@@ -88,38 +79,21 @@ internal sealed class SharedSigning(DevicePlatforms platforms, Proposal proposal
     )
     {
         var (packages, shares) = (RoundPart.Join(sessions.Select(session => session.Package.ToBytes())), new List<SignatureShare[]>());
-        foreach (var (node, answer) in await Task.WhenAll(signers.Select(node => AskAsync(node, packages, cancellationToken))))
+        foreach (var (node, answer) in await Task.WhenAll(signers.Select(node => _pool.AskAsync(node, packages, cancellationToken))))
         {
             var read = answer.Then(round =>
                 RoundPart.Split(round, accounts.Count, (bytes, place) => SignatureShare.Parse(accounts[place].Suite.Group, bytes))
             );
             if (
                 read.Is(out var own, out var refusal)
-                && own.Zip(sessions, (share, session) => share.Party == PartyOf(node) && session.Check(share) is null).All(holds => holds)
+                && own.Zip(sessions, (share, session) => share.Party == _pool.PartyOf(node) && session.Check(share) is null)
+                    .All(holds => holds)
             )
                 shares.Add(own);
             else
-                LeaveOut(node, refusal);
+                _pool.LeaveOut(node, refusal);
         }
 
         return shares;
-    }
-
-    private async Task<(NodeCard Node, Outcome<byte[]> Answer)> AskAsync(
-        NodeCard node,
-        byte[] round,
-        CancellationToken cancellationToken
-    ) => (node, await platforms.SendAsync(node, proposal, round, cancellationToken));
-
-    private PartyIndex PartyOf(NodeCard node) => new(key.View.Holders.ToList().IndexOf(node.Identity.Id) + 1);
-
-    private void LeaveOut(NodeCard node, Refusal? why)
-    {
-        why ??= new Refusal(RefusalCode.SessionMismatch, "its part of the signature is wrong");
-
-        // Nonces that were spent on an answer that got lost are nobody's fault, once.
-        if (why.Code != RefusalCode.SessionUnknown || !_excused.Add(node))
-            _holders.Remove(node);
-        _failure = why with { Detail = $"{node.Name}: {why.Detail}" };
     }
 }

@@ -72,6 +72,7 @@ internal sealed class AccountChange(NodeVault vault, AdmittedOrder order)
     private Refusal? Bind(UserKey key, KeyRules? rules)
     {
         (key.Rules, key.View, key.Since) = (rules, key.View with { HasRules = rules is not null }, _account.Revision + 1);
+        key.DropSessions();
         return null;
     }
 

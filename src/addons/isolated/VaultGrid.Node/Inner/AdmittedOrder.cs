@@ -7,6 +7,9 @@ internal sealed record AdmittedOrder(Proposal Proposal, Target Target, Account A
 
     public Instruction Instruction => Proposal.Instruction;
 
+    /// <summary>True where this process has served the order before, and has committed since.</summary>
+    public bool IsCommitted { get; init; }
+
     public Hash256 Hash { get; } = Proposal.Instruction.Hash;
 
     public IReadOnlyList<DeviceMember> Approvers { get; } = Proposal.Approvers(Account.Devices);

@@ -67,7 +67,8 @@ internal static class InnerPart
 
     private static List<Delivery> Handle(NodeVault vault, Parcel[] parcels)
     {
-        var (nonces, lamport, desk) = (vault.State.Nonces, vault.State.Lamport, new OrderDesk(vault));
+        var (nonces, lamport) = (vault.State.Nonces, vault.State.Lamport);
+        using var answering = new CycleAnswers(vault);
         nonces.Expire(vault.Now);
         var supplied = Array.FindIndex(parcels, parcel =>
             parcel.WantsNonces && lamport.Left > 0 && nonces.MayIssue(parcel.Platform, vault.Now, vault.IsOnReserve)
@@ -82,32 +83,18 @@ internal static class InnerPart
             {
                 if (room < reserved || vault.Accounts.IsCrowded)
                     break;
-                answers.Add(Answer(vault, desk, parcel.Platform, envelope));
-                room -= answers[^1].Size;
+                room -= answering.Add(parcel.Platform, envelope, answers);
             }
 
             deliveries.Add(new Delivery(parcel.Platform, answers));
         }
 
+        answering.Finish();
         if (supplied >= 0)
             deliveries[supplied] = deliveries[supplied] with
             {
                 Batch = vault.IssueNonces(parcels[supplied].Platform, (room - overhead) / X25519.Length),
             };
         return [.. deliveries.Select(delivery => delivery with { OldestBatch = nonces.OldestOf(delivery.Platform) ?? lamport.Next })];
-    }
-
-    private static SealedAnswer Answer(NodeVault vault, OrderDesk desk, Hash256 platform, Envelope envelope)
-    {
-        // Taken first: whatever becomes of the envelope, its nonce opens no other.
-        using var nonce = vault.State.Nonces.Take(platform, envelope.Nonce);
-        using var tunnel = nonce is not null && envelope.Accept(vault.Identity, nonce).Is(out var agreed, out _) ? agreed : null;
-        if (tunnel is null || !tunnel.Open(envelope.Packet).Is(out var content, out _) || !tunnel.HasEnded)
-            return new SealedAnswer(envelope.Nonce, []);
-
-        var outcome = desk.Handle(envelope.Device, content);
-        var meter = outcome.Is(out var served, out _) ? served.Meter : new Meter(IsRefused: true);
-        var reply = new Reply(outcome.Then<byte[]>(done => done.Answer));
-        return new SealedAnswer(envelope.Nonce, tunnel.Seal(reply.ToBytes(), isLast: true), vault.State.IsMetered ? meter : default);
     }
 }

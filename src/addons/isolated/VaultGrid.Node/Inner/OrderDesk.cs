@@ -5,11 +5,11 @@ namespace VaultGrid.Node;
 /// <summary>Decides on users' orders from the approvals that come with them. No administrator and no platform has a say.</summary>
 internal sealed class OrderDesk(NodeVault vault)
 {
-    public Outcome<Served> Handle(PublicIdentity sender, byte[] content)
+    public Outcome<Served> Handle(PublicIdentity sender, byte[] content, bool isCommitted)
     {
         try
         {
-            return Wired.Parse<Order>(content).Then(order => Serve(sender, order));
+            return Wired.Parse<Order>(content).Then(order => Serve(sender, order, isCommitted));
         }
         catch (Exception fault)
             when (fault is not (OutOfMemoryException or IOException or UnauthorizedAccessException or LockedMemoryException))
@@ -20,7 +20,7 @@ internal sealed class OrderDesk(NodeVault vault)
         }
     }
 
-    private Outcome<Served> Serve(PublicIdentity sender, Order order)
+    private Outcome<Served> Serve(PublicIdentity sender, Order order, bool isCommitted)
     {
         var instruction = order.Proposal.Instruction;
         if (instruction.Targets.FirstOrDefault(target => target.Node == vault.Identity.Public.Id) is not { } target)
@@ -43,7 +43,7 @@ internal sealed class OrderDesk(NodeVault vault)
 
         return vault
             .Accounts.Open(target.Account, new DeviceCard(order.Sender, sender))
-            .Then(account => Logged(new AdmittedOrder(order.Proposal, target, account, sender, order.Round)));
+            .Then(account => Logged(new AdmittedOrder(order.Proposal, target, account, sender, order.Round) { IsCommitted = isCommitted }));
     }
 
     private Outcome<Served> Logged(AdmittedOrder order)
@@ -53,6 +53,8 @@ internal sealed class OrderDesk(NodeVault vault)
             return new Served(vault.AccountLog.PageOf(order.Account.Id, log.From).ToBytes());
         var before = order.Key?.View.Id;
         var outcome = CarryOut(order);
+        if (outcome.Is(out var served, out _) && served.IsDeferred)
+            return outcome;
         if (
             order.Instruction.Command
             is UserCommand.ListKeys
@@ -69,7 +71,7 @@ internal sealed class OrderDesk(NodeVault vault)
                 Key = before ?? order.Key?.View.Id ?? default,
                 Request = order.Hash,
                 Approvals = [.. order.Approvers.Select(member => member.Card.Identity.Id)],
-                Subject = outcome.Is(out var served, out _) ? served.Remark : "",
+                Subject = served?.Remark ?? "",
             },
             order.Account.Id
         );

@@ -31,6 +31,14 @@ internal sealed class UserSigner(NodeVault vault, AdmittedOrder order, UserKey k
             )
         )
             return new Refusal(RefusalCode.RequestMalformed, $"what is asked names an account that isn't the key's own at {subject.Path}");
+        if (key.View.IsSharedEcdsa())
+        {
+            var signer = new EcdsaSigner(vault, order, key, count: () => Forbidden(reading, isCounted: true));
+            return EcdsaExchange
+                .PartOf(key.View, subject, reading)
+                .Then(part => Forbidden(reading, isCounted: false) ?? signer.Advance(part));
+        }
+
         if (key.View.IsShared)
         {
             // Every holder is asked for nonces, and only those that then sign are to count the payment.

@@ -23,14 +23,14 @@ internal sealed class KeyGeneration(NodeVault vault, AdmittedOrder order, UserCo
     private Outcome<ThresholdParameters> Parameters => ThresholdParameters.Of(_holders.Count, command.Signers - 1);
 
     private DealingCeremony Ceremony =>
-        DealingCeremony.Generate(UserKey.SuiteOf(command.Algorithm).Group, order.Hash, new Roster(Parameters.Value, this));
+        DealingCeremony.Generate(UserKey.GroupOf(command.Algorithm), order.Hash, new Roster(Parameters.Value, this));
 
     public Outcome<UserKey> Begin()
     {
         if (!vault.IsGuarded)
             return Unguarded;
-        if (command.Algorithm is not (SigningAlgorithm.Taproot or SigningAlgorithm.Ed25519))
-            return new Refusal(RefusalCode.InputUnsupported, "keys in shares sign with taproot or ed25519");
+        if (ShareSchemes.Misfit(command.Algorithm, command.Signers) is { } misfit)
+            return misfit;
         if (!order.Instruction.IsFor(command.Holders))
             return new Refusal(RefusalCode.RequestMalformed, "the holders are not the nodes that are asked");
         if (Parameters.Refusal is { } unsupported)

@@ -1,8 +1,6 @@
 namespace VaultGrid.Node;
 
-/// <summary>
-/// The randomness of a key's signatures that are between their two rounds, by instruction. Beyond the limit the oldest is given up.
-/// </summary>
+/// <summary>The secrets of a key's signatures that are between two rounds. Beyond the limit the oldest is given up.</summary>
 internal sealed class OpenSessions : IDisposable
 {
     private const int Limit = 256;
@@ -10,16 +8,19 @@ internal sealed class OpenSessions : IDisposable
     private readonly OrderedDictionary<Hash256, SecretBytes> _open = [];
 
     /// <summary>The same again until it is taken; it stays this table's.</summary>
-    public SecretBytes Begin(Hash256 instruction, Func<SecretBytes> draw)
+    public SecretBytes Begin(Hash256 name, Func<SecretBytes> draw)
     {
-        if (_open.TryGetValue(instruction, out var known))
+        if (Find(name) is { } known)
             return known;
         if (_open.Count == Limit)
             Take(_open.GetAt(0).Key)!.Dispose();
-        return _open[instruction] = draw();
+        return _open[name] = draw();
     }
 
-    public SecretBytes? Take(Hash256 instruction) => _open.Remove(instruction, out var random) ? random : null;
+    /// <summary>It stays this table's.</summary>
+    public SecretBytes? Find(Hash256 name) => _open.GetValueOrDefault(name);
+
+    public SecretBytes? Take(Hash256 name) => _open.Remove(name, out var random) ? random : null;
 
     public void Load(ref WireReader reader)
     {
@@ -30,8 +31,8 @@ internal sealed class OpenSessions : IDisposable
     public void Save(SecretBuffer buffer)
     {
         buffer.WriteUInt32((uint)_open.Count);
-        foreach (var (instruction, random) in _open)
-            buffer.Public(new WireWriter().Hash(instruction)).Secret(random);
+        foreach (var (name, random) in _open)
+            buffer.Public(new WireWriter().Hash(name)).Secret(random);
     }
 
     public void Dispose()

@@ -45,9 +45,9 @@ internal sealed class ShareRepair(NodeVault vault, AdmittedOrder order, UserComm
         if (
             !order.Instruction.IsFor(command.Nodes)
             || command.View.Name != command.Key
-            || command.View.Algorithm is not (SigningAlgorithm.Taproot or SigningAlgorithm.Ed25519)
             || command.Nodes.Any(node => command.ShareOf(node.Id) == 0)
-            || !SharedKey.Parse(UserKey.SuiteOf(command.View.Algorithm).Group, command.View.Public).Is(out var shared, out _)
+            || !SharedKey.Parse(UserKey.GroupOf(command.View.Algorithm), command.View.Public).Is(out var shared, out _)
+            || ShareSchemes.Misfit(command.View.Algorithm, shared.Parameters.Signers) is not null
             || shared.Parameters.Parties != command.View.Holders.Count
         )
             return new Refusal(RefusalCode.RequestMalformed, "the repair names no key in shares, or other nodes than its holders");
@@ -70,6 +70,7 @@ internal sealed class ShareRepair(NodeVault vault, AdmittedOrder order, UserComm
         if (ShareHolder.Of(key.View).Concat(key.Storage.FormerHolders).Except(_everHolders).Any())
             return new Refusal(RefusalCode.StateConflict, "the repair leaves out a node that has had a share, or gives it another");
         (key.View, key.Storage) = (view, key.Storage with { FormerHolders = command.FormerHolders });
+        key.DropSessions();
         order.Revise();
         return default(Done);
     }

@@ -14,13 +14,11 @@ internal sealed class ShareSigner(NodeVault vault, AdmittedOrder order, UserKey 
 {
     private const int RandomLength = 64;
 
-    private readonly FrostSuite _suite = UserKey.SuiteOf(key.View.Algorithm);
+    private readonly FrostSuite _suite = key.View.Algorithm == SigningAlgorithm.Ed25519 ? FrostSuite.Ed25519 : FrostSuite.Taproot;
 
     public Outcome<Served> Advance(FrostPart[] parts)
     {
-        using var share = KeyShare
-            .Of(new PartyIndex(key.View.Holders.ToList().IndexOf(order.Target.Node) + 1), key.Shared, key.Secret.Clone())
-            .Value;
+        using var share = key.ShareAt(order.Target.Node);
         order.Account.IsChanged = true;
         return order.Round.Length == 0 ? Commit(share, parts.Length) : Sign(share, parts);
     }

@@ -1,3 +1,4 @@
+using VaultGrid.Crypto.Groups;
 using VaultGrid.Protocols;
 using VaultGrid.Protocols.Frost;
 
@@ -24,10 +25,10 @@ internal sealed class UserKey(KeyView view, SecretBytes secret, byte[] ceremony)
 
     public OpenSessions Sessions { get; private set; } = new();
 
-    public SharedKey Shared => SharedKey.Parse(SuiteOf(View.Algorithm).Group, View.Public).Value;
+    public SharedKey Shared => SharedKey.Parse(GroupOf(View.Algorithm), View.Public).Value;
 
-    public static FrostSuite SuiteOf(SigningAlgorithm algorithm) =>
-        algorithm == SigningAlgorithm.Ed25519 ? FrostSuite.Ed25519 : FrostSuite.Taproot;
+    public static PrimeGroup GroupOf(SigningAlgorithm algorithm) =>
+        algorithm == SigningAlgorithm.Ed25519 ? FrostSuite.Ed25519.Group : PrimeGroup.Secp256k1;
 
     public static UserKey Root(string name, Hash256 id, SecretBytes seed)
     {
@@ -50,6 +51,12 @@ internal sealed class UserKey(KeyView view, SecretBytes secret, byte[] ceremony)
         Sessions.Save(
             buffer.Public(new WireWriter().Put(View)).Secret(Secret).Public(new WireWriter().Bytes(Ceremony).U32(Since).Optional(Rules))
         );
+
+    /// <summary>The number of a node's share; 0 for a node that has none.</summary>
+    public int NumberOf(Hash256 node) => View.Holders.ToList().IndexOf(node) + 1;
+
+    /// <summary>A copy of the share that this node holds.</summary>
+    public KeyShare ShareAt(Hash256 node) => KeyShare.Of(new PartyIndex(NumberOf(node)), Shared, Secret.Clone()).Value;
 
     public void DropSessions()
     {

@@ -7,6 +7,8 @@ public sealed record FrostPart(DerivationPath Path, byte[] Message, TaprootTweak
 {
     public static Outcome<FrostPart[]> Of(KeyView key, Signable subject, SigningReading reading)
     {
+        if (key.IsSharedEcdsa())
+            return Unsigned("with ECDSA");
         if (subject.Algorithm == key.Algorithm)
             return new[] { new FrostPart(subject.Path, subject.Content, subject.Tweak) };
         if (key.Algorithm != SigningAlgorithm.Taproot)

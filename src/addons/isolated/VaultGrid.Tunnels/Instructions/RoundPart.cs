@@ -1,6 +1,9 @@
 namespace VaultGrid.Tunnels;
 
-/// <summary>What a round of FROST carries for one <see cref="FrostPart"/>: a commitment, a signing package or a signature share.</summary>
+/// <summary>
+/// What a round of FROST carries for one <see cref="FrostPart"/>: a commitment, a signing package or a signature share. Or a piece of a
+/// letter in an <see cref="EcdsaExchange"/>.
+/// </summary>
 public sealed record RoundPart(byte[] Bytes) : IWired<RoundPart>
 {
     public static RoundPart Read(ref WireReader reader) => new(reader.Bytes(Envelope.ContentLimit).ToArray());

@@ -47,7 +47,10 @@ internal sealed class DeviceAddressCommand : NodesCommand
     }
 
     private static BitcoinAccountType? TypeOf(RemoteKey key, DerivationPath path) =>
-        BitcoinAccount.TypeOf(path) is { } type && (!key.View.IsShared || type == BitcoinAccountType.P2tr) ? type : null;
+        BitcoinAccount.TypeOf(path) is { } type
+        && (!key.View.IsShared || (key.View.Algorithm, type) is (SigningAlgorithm.Taproot, BitcoinAccountType.P2tr))
+            ? type
+            : null;
 
     // Only an address from which the key can pay is shown.
     private static string? AddressOf(RemoteKey key, DerivationPath path, PublicKey account) =>
@@ -58,7 +61,7 @@ internal sealed class DeviceAddressCommand : NodesCommand
                     BitcoinAccount.NetworkOf(path)
                 )
                 .ToString(),
-            null when !key.View.IsShared => EthereumAddress.Of(account).ToString(),
+            null when key.View.Algorithm == SigningAlgorithm.EcdsaSecp256k1 => EthereumAddress.Of(account).ToString(),
             _ => null,
         };
 }

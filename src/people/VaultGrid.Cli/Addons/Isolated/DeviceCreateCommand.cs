@@ -16,15 +16,18 @@ internal sealed class DeviceCreateCommand()
         "Make the key in shares, one on each node, of which so many sign"
     );
     private readonly Option<string> _algorithm = Inputs
-        .Optional<string>("--algorithm", "What a key in shares signs with [default: taproot]")
-        .AcceptOnlyFromAmong("taproot", "ed25519");
+        .Optional<string>("--algorithm", "What a key in shares signs with: taproot for Bitcoin, ecdsa for Ethereum [default: taproot]")
+        .AcceptOnlyFromAmong("taproot", "ecdsa", "ed25519");
 
     protected override Task<Report> WorkAsync(Invocation run, UserDevice device)
     {
-        var (nodes, algorithm) = (
-            NodesOf(run, device),
-            run.Get(_algorithm) == "ed25519" ? SigningAlgorithm.Ed25519 : SigningAlgorithm.Taproot
-        );
+        var nodes = NodesOf(run, device);
+        var algorithm = run.Get(_algorithm) switch
+        {
+            "ecdsa" => SigningAlgorithm.EcdsaSecp256k1,
+            "ed25519" => SigningAlgorithm.Ed25519,
+            _ => SigningAlgorithm.Taproot,
+        };
         if (run.Get(_signers) is { } signers)
             return InstructAsync(
                 run,

@@ -42,7 +42,11 @@ internal sealed class DeviceSignCommand()
         var key = await FindAsync(run, device, _key);
         var (algorithm, content, from) = Read(run, key);
         var path = DevicePaths.Of(key, run.Get(_path), isPsbt: algorithm == SigningAlgorithm.BitcoinTransaction);
-        if (!key.View.IsShared && from is { } sender && sender != EthereumAddress.Of((await DeriveAsync(path)).PublicKey))
+        if (
+            key.View.Algorithm == SigningAlgorithm.EcdsaSecp256k1
+            && from is { } sender
+            && sender != EthereumAddress.Of((await DeriveAsync(path)).PublicKey)
+        )
             throw CommandEndedException.Usage($"the transaction is from {sender}, which is not the account at {path}");
 
         var account = SigningSubject.Document.HasAccount(algorithm)
@@ -52,8 +56,8 @@ internal sealed class DeviceSignCommand()
             key.View.Name,
             new Signable(algorithm, path, content, account, TweakOption.Read(run.Get(_tweak), algorithm))
         );
-        if (key.View.IsShared)
-            command.Subject.Explain().Then(reading => FrostPart.Of(key.View, command.Subject, reading)).OrEnd();
+        if (key.View.IsShared && ShareSchemes.Misfit(key.View, command.Subject) is { } misfit)
+            throw CommandEndedException.Refused(misfit);
         _output.Check(run, command);
         return await InstructAsync(run, device, command, key.Nodes, _output);
 

@@ -68,8 +68,10 @@ internal sealed class DeviceServeCommand()
             if (accounts.Exists(other => other.Name == name))
                 throw CommandEndedException.Usage($"--account gives the name '{name}' twice", "name each, as in --account rent=KEY@PATH");
             var key = await device.FindAsync(named[0], NodesOf(run, device), run.Cancellation).OrEnd();
-            if (key.View.IsShared)
-                throw CommandEndedException.Usage($"'{key.View.Name}' is a key in shares, which doesn't sign for Ethereum");
+            if (key.View.Algorithm != SigningAlgorithm.EcdsaSecp256k1)
+                throw CommandEndedException.Usage(
+                    $"'{key.View.Name}' is a key in {key.View.Algorithm.Name()} shares, which doesn't sign for Ethereum"
+                );
             var path = DevicePaths.Of(key, named is [_, var given] ? DerivationPath.Parse(given).OrUsage(_accounts) : null);
             accounts.Add(new PluggedAccount(name, key, path, (await device.DeriveAsync(key, path, run.Cancellation).OrEnd()).PublicKey));
         }
