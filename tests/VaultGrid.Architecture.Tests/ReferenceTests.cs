@@ -30,7 +30,13 @@ public sealed class ReferenceTests
         ["VaultGrid.Client.Chains"] = ["VaultGrid.Client", "VaultGrid.Chain"], // apart, so that the SDK itself needs no NBitcoin
         ["VaultGrid.Client.Hosting"] = ["VaultGrid.Client"],
         ["VaultGrid.Client.Testing"] = ["VaultGrid.Client", "VaultGrid.Client.Hosting"],
-        ["VaultGrid.Client.Grains"] = ["VaultGrid.Client", "VaultGrid.Grains.Contracts", "VaultGrid.Enclave.Contracts"],
+        ["VaultGrid.Client.Grains"] =
+        [
+            "VaultGrid.Client",
+            "VaultGrid.Client.Hosting",
+            "VaultGrid.Grains.Contracts",
+            "VaultGrid.Enclave.Contracts",
+        ],
         ["VaultGrid.Dpk"] = ["VaultGrid.Chain", "VaultGrid.Client"],
         ["VaultGrid.Telemetry"] = [],
         ["VaultGrid.Channels"] = ["VaultGrid.Client"],

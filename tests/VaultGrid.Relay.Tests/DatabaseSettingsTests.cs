@@ -1,4 +1,5 @@
 using Npgsql;
+using VaultGrid.Client.Grains;
 using VaultGrid.Model.Preflight;
 
 namespace VaultGrid.Relay.Tests;
@@ -44,7 +45,7 @@ public sealed class DatabaseSettingsTests
     [InlineData("mysql://me:hunter@db/grid")]
     public void A_wrong_url_is_refused_without_its_text(string url)
     {
-        var fault = SettingsBinder.ConnectionFault("Connection", url);
+        var fault = DatabaseConnection.Fault("Connection", url);
 
         Assert.StartsWith("Connection is a URL that can't be read", fault, StringComparison.Ordinal);
         Assert.DoesNotContain("hunter", fault, StringComparison.Ordinal);

@@ -9,6 +9,9 @@ public sealed partial class LocalVaultGrid
     private readonly Dictionary<LocalProcess, int> _healthPorts = [];
     private LocalPostgres? _ownDatabase;
 
+    /// <summary>The database in which a grain client finds the silos; null for a grid on SQLite, which has no gateway.</summary>
+    public string? GrainClientConnection => IsOneProcess ? null : Connection;
+
     /// <summary>Where the only silo has its SQLite files.</summary>
     internal string StateDirectory => Path.Combine(Directory, "silo", "state");
 

@@ -8,7 +8,12 @@ internal sealed class GridConnection : IDisposable
     private readonly VaultGridClient _client;
 
     /// <exception cref="OptionsValidationException">A file can't be read, or the files don't fit each other.</exception>
-    public GridConnection(IOptions<VaultGridOptions> configured, TimeProvider time, ILogger<VaultGridClient> logger)
+    public GridConnection(
+        IOptions<VaultGridOptions> configured,
+        TimeProvider time,
+        ILogger<VaultGridClient> logger,
+        IDirectTransports? direct = null
+    )
     {
         var options = configured.Value;
         var pins = string.IsNullOrEmpty(options.PinsFile) ? null : Opened(GridPins.Open(options.PinsFile));
@@ -16,7 +21,9 @@ internal sealed class GridConnection : IDisposable
         Authorities = Opened(KnownAuthorities.FromFile(options.AuthoritiesFile!, time.GetUtcNow()));
         Identity = Opened(new ClientFiles(options.CertificateFile!, options.KeyFile!, options.PassphraseFile, hint).Follow(time));
         var reach = Opened(options.ForClient()) with { OnNotice = notice => Log.Notice(logger, notice) };
-        _client = Opened(VaultGridClient.Create(reach, Identity, Authorities, time));
+        _client = direct is null
+            ? Opened(VaultGridClient.Create(reach, Identity, Authorities, time))
+            : VaultGridClient.Over(reach, direct, Identity, Authorities, time);
 
         IOperationTransport transport = new LoggingTransport(_client.Transport, time, logger);
         Unverified = new VaultGridClient(transport);

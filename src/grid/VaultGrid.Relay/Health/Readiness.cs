@@ -1,19 +1,23 @@
+using VaultGrid.Client.Grains;
+
 namespace VaultGrid.Relay;
 
 /// <summary>Whether this relay can serve: the grid behind it answered lately, and its own lists are in time.</summary>
-internal sealed class Readiness(RelayOptions options, KnownAuthorities authorities, RelayTls tls, TimeProvider time)
+internal sealed class Readiness(
+    RelayOptions options,
+    KnownAuthorities authorities,
+    RelayTls tls,
+    TimeProvider time,
+    SiloConnection? silos = null
+)
 {
     private volatile Refusal? _failure = new(RefusalCode.GridUnavailable, "the grid has not been asked yet");
-    private volatile Refusal? _unconnected;
     private volatile Refusal? _stopping;
     private long _answered;
 
     /// <summary>The answer to every call until a relay on its own has reached its first silo; null from then on.</summary>
-    public Refusal? Unconnected
-    {
-        get => _unconnected;
-        set => _unconnected = value;
-    }
+    public Refusal? Unconnected =>
+        silos is { Reached.IsCompleted: false } ? new(RefusalCode.GridUnavailable, "the relay has not reached a silo yet") : null;
 
     public void Stopping() => _stopping = new Refusal(RefusalCode.GridUnavailable, "the relay is stopping");
 

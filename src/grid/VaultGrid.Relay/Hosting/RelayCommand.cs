@@ -1,4 +1,5 @@
 using System.CommandLine;
+using VaultGrid.Client.Grains;
 using VaultGrid.Model.Preflight;
 using VaultGrid.Telemetry;
 

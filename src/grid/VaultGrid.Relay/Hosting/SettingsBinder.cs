@@ -27,30 +27,6 @@ public static class SettingsBinder
         }
     }
 
-    /// <summary>What is wrong with a PostgreSQL connection string or URL, without any of its text; null where nothing is.</summary>
-    /// <param name="setting">The setting's path.</param>
-    /// <param name="connection">Its value.</param>
-    public static string? ConnectionFault(string setting, string connection)
-    {
-        ArgumentNullException.ThrowIfNull(connection);
-        const string Form = "Host=db.example;Database=vaultgrid;Username=…;Password=…";
-        try
-        {
-            _ = DatabaseConnection.Parse(connection);
-            return null;
-        }
-        catch (Exception fault) when (fault is ArgumentException or FormatException or KeyNotFoundException or OverflowException)
-        {
-            if (DatabaseUrl.IsUrl(connection))
-            {
-                return $"{setting} is a URL that can't be read; write it as postgres://USER:PASSWORD@HOST:PORT/DATABASE, percent-encode "
-                    + $"the password, and use only the parameters {string.Join(", ", DatabaseUrl.Parameters)}";
-            }
-
-            return $"{setting} has a keyword or value that Npgsql doesn't know; write it as {Form}, and quote a value that has a semicolon";
-        }
-    }
-
     private static string? FaultOf(IConfigurationSection section, Type declared, bool refusesUnknown)
     {
         var type = Nullable.GetUnderlyingType(declared) ?? declared;

@@ -1,4 +1,5 @@
 using Npgsql;
+using VaultGrid.Client.Grains;
 using VaultGrid.Model.Preflight;
 
 namespace VaultGrid.Relay;
@@ -18,7 +19,7 @@ public static class DatabasePreflight
 
     /// <summary>Checks the database for a relay, which reads the list of silos.</summary>
     internal static Task<IReadOnlyList<PreflightCheck>> ForRelayAsync(string connection, CancellationToken cancellationToken) =>
-        CheckAsync(DatabaseConnection.ForRelay(connection), relayRole: null, facts => facts.RelayRights(), cancellationToken);
+        CheckAsync(DatabaseConnection.ForClient(connection), relayRole: null, facts => facts.RelayRights(), cancellationToken);
 
     private static async Task<IReadOnlyList<PreflightCheck>> CheckAsync(
         NpgsqlConnectionStringBuilder settings,

@@ -1,4 +1,5 @@
 using System.Net;
+using VaultGrid.Client.Grains;
 using VaultGrid.Enclave.Contracts;
 using VaultGrid.Relay;
 
@@ -36,7 +37,7 @@ internal static class SiloOptionsCheck
             "postgres" when storage.Directory is not null => "VaultGrid:Storage:Directory belongs to sqlite, not to postgres",
             "postgres" when string.IsNullOrWhiteSpace(storage.Connection) =>
                 "VaultGrid:Storage:Connection must be a PostgreSQL connection string",
-            "postgres" => SettingsBinder.ConnectionFault("VaultGrid:Storage:Connection", storage.Connection!),
+            "postgres" => DatabaseConnection.Fault("VaultGrid:Storage:Connection", storage.Connection!),
             "sqlite" => null,
             "" => "VaultGrid:Storage:Kind must be chosen: sqlite or postgres",
             var other => $"VaultGrid:Storage:Kind is {SettingsText.Quoted(other) ?? "wrong"}: sqlite or postgres is expected",

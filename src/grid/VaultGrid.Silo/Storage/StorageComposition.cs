@@ -1,4 +1,5 @@
 using Npgsql;
+using VaultGrid.Client.Grains;
 using VaultGrid.Grains.Approvals;
 using VaultGrid.Grains.Audit;
 using VaultGrid.Grains.Events;

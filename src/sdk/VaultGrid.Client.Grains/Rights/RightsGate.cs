@@ -21,7 +21,7 @@ public sealed class RightsGate(IGrainFactory grains, TimeProvider time)
     /// <param name="hops">How many relays the call has passed.</param>
     /// <param name="name">What the request history calls the two.</param>
     public IVaultGrid For(CertificateIdentity caller, CertificateIdentity? relay, int hops, string name) =>
-        new VaultGridClient(new Guard(grains, _rights, _keys, _sites, Devices, caller, relay, hops, name));
+        new VaultGridClient(GuardOf(caller, relay, hops, name));
 
     /// <summary>The grid for a caller who left work to it.</summary>
     public IVaultGrid For(WebhookOwner owner) => new VaultGridClient(GuardOf(owner));
@@ -42,12 +42,15 @@ public sealed class RightsGate(IGrainFactory grains, TimeProvider time)
         return GuardOf(owner).CheckEventAsync(news, cancellationToken);
     }
 
+    internal Guard GuardOf(CertificateIdentity caller, CertificateIdentity? relay, int hops, string name) =>
+        new(grains, _rights, _keys, _sites, Devices, caller, relay, hops, name);
+
     private Guard GuardOf(WebhookOwner owner)
     {
         ArgumentNullException.ThrowIfNull(owner);
         var (caller, relay, hops) = owner;
         var through = relay is null ? null : CertificateIdentity.Parse(relay).Value;
         var name = relay is null ? caller : $"{caller} via {relay}";
-        return new Guard(grains, _rights, _keys, _sites, Devices, CertificateIdentity.Parse(caller).Value, through, hops, name);
+        return GuardOf(CertificateIdentity.Parse(caller).Value, through, hops, name);
     }
 }

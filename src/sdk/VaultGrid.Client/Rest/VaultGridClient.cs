@@ -77,6 +77,19 @@ public sealed partial class VaultGridClient : IVaultGrid, IDisposable
         return new VaultGridClient(new RestTransport(calls, calls), http);
     }
 
+    /// <summary>Makes a client that passes no relay. The address of its options stands for the grid alone.</summary>
+    internal static VaultGridClient Over(
+        VaultGridClientOptions options,
+        IDirectTransports direct,
+        TlsIdentity identity,
+        KnownAuthorities authorities,
+        TimeProvider time
+    )
+    {
+        var transport = direct.For(identity.Certificate.Identity, options);
+        return new VaultGridClient(transport) { Upkeep = new ClientUpkeep(options, identity, authorities, [transport], time) };
+    }
+
     /// <summary>What carries calls over verified TLS; for those who carry HTTP calls of others on.</summary>
     internal static HttpMessageHandler Handler(
         VaultGridClientOptions options,

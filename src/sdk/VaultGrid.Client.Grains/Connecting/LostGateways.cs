@@ -1,4 +1,4 @@
-namespace VaultGrid.Relay;
+namespace VaultGrid.Client.Grains;
 
 /// <summary>
 /// Ends calls that went through a silo that died. Orleans itself lets them wait for its whole response timeout; here they have a moment to

@@ -1,6 +1,8 @@
-namespace VaultGrid.Relay;
+using Microsoft.Extensions.Logging;
 
-/// <summary>A relay that starts before its silos, or before their database, waits for them.</summary>
+namespace VaultGrid.Client.Grains;
+
+/// <summary>A client that starts before its silos, or before their database, waits for them.</summary>
 internal sealed partial class SiloPatience(TimeProvider time, ILogger<SiloPatience> logger) : IClientConnectionRetryFilter
 {
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(500);

@@ -1,22 +1,45 @@
 using System.Runtime.InteropServices;
 using Npgsql;
 
-namespace VaultGrid.Relay;
+namespace VaultGrid.Client.Grains;
 
-/// <summary>Reads the PostgreSQL connection string or URL of a silo or relay, and fills in what the operator has left out.</summary>
-public static class DatabaseConnection
+/// <summary>Reads the PostgreSQL connection string or URL of a silo or a client, and fills in what the operator has left out.</summary>
+internal static class DatabaseConnection
 {
     // Nine silos and three relays fit the 97 connections of a PostgreSQL with default settings. Npgsql's own default, 100, would fill it.
     private const int SiloPool = 10;
-    private const int RelayPool = 2;
+    private const int ClientPool = 2;
 
     /// <summary>The settings of a silo, which takes the writable one of several hosts.</summary>
     public static NpgsqlConnectionStringBuilder ForSilo(string connection) => WithDefaults(connection, SiloPool, "read-write");
 
-    /// <summary>The settings of a relay. It only reads the list of silos, for which a standby will do.</summary>
-    public static NpgsqlConnectionStringBuilder ForRelay(string connection) => WithDefaults(connection, RelayPool, "prefer-primary");
+    /// <summary>The settings of a relay or grain client. It only reads the list of silos, for which a standby will do.</summary>
+    public static NpgsqlConnectionStringBuilder ForClient(string connection) => WithDefaults(connection, ClientPool, "prefer-primary");
 
-    internal static NpgsqlConnectionStringBuilder Parse(string connection) =>
+    /// <summary>What is wrong with a PostgreSQL connection string or URL, without any of its text; null where nothing is.</summary>
+    /// <param name="setting">The setting's path.</param>
+    /// <param name="connection">Its value.</param>
+    public static string? Fault(string setting, string connection)
+    {
+        const string Form = "Host=db.example;Database=vaultgrid;Username=…;Password=…";
+        try
+        {
+            _ = Parse(connection);
+            return null;
+        }
+        catch (Exception fault) when (fault is ArgumentException or FormatException or KeyNotFoundException or OverflowException)
+        {
+            if (DatabaseUrl.IsUrl(connection))
+            {
+                return $"{setting} is a URL that can't be read; write it as postgres://USER:PASSWORD@HOST:PORT/DATABASE, percent-encode "
+                    + $"the password, and use only the parameters {string.Join(", ", DatabaseUrl.Parameters)}";
+            }
+
+            return $"{setting} has a keyword or value that Npgsql doesn't know; write it as {Form}, and quote a value that has a semicolon";
+        }
+    }
+
+    public static NpgsqlConnectionStringBuilder Parse(string connection) =>
         DatabaseUrl.IsUrl(connection) ? DatabaseUrl.Parse(connection) : new(connection);
 
     private static NpgsqlConnectionStringBuilder WithDefaults(string connection, int pool, string wantedHost)

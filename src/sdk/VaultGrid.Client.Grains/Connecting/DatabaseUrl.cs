@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using Npgsql;
 
-namespace VaultGrid.Relay;
+namespace VaultGrid.Client.Grains;
 
 /// <summary>Reads libpq's connection URLs, which Npgsql doesn't. <see cref="Uri"/> can't hold several hosts.</summary>
 internal static partial class DatabaseUrl
