@@ -1,3 +1,7 @@
+using System.CommandLine;
 using VaultGrid.LoadTest;
 
-return await LoadCommand.Root().Parse(args).InvokeAsync();
+// After Ctrl-C, payments under way are finished and checked.
+var parsed = LoadCommand.Root().Parse(args);
+var exit = await parsed.InvokeAsync(new InvocationConfiguration { ProcessTerminationTimeout = TimeSpan.FromMinutes(1) });
+return parsed.Errors.Count > 0 && exit != 0 ? 2 : exit;

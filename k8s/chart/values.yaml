@@ -1,6 +1,7 @@
 # Production values. k8s/README.md explains how to install; values.schema.json refuses unknown names.
 
 # `workloads` is the release. `kept` is what outlives it: namespaces and claims. Apply that with kubectl.
+# `load-test` is one run of the load harness, applied with kubectl too, so that no upgrade repeats it.
 part: workloads
 
 clusters: 3
@@ -199,6 +200,18 @@ screener:
     requests: { cpu: 100m, memory: 128Mi }
     limits: { memory: 1Gi }
 
+# The Job of part=load-test, with its client's files in the Secret `load-test`: docs/operate/load-test.md.
+loadTest:
+  # The options of vaultgrid-load, such as [--mix=pay=1, --from=hot, --to=0x…, --rate=20].
+  args: []
+  # Call the grains and no relay. The Job then needs the relays' Secret `database`, and a place in networkPolicy.grainClients.
+  grains: false
+  # The Job ends after so many seconds, whatever its options say.
+  deadline: 7200
+  resources:
+    requests: { cpu: "1", memory: 256Mi }
+    limits: { memory: 1Gi }
+
 monitoring:
   # A PodMonitor and the alert rules, for the Prometheus Operator.
   enabled: false
@@ -210,3 +223,5 @@ monitoring:
 networkPolicy:
   # More egress rules for silos, such as to blockchain nodes outside Kubernetes.
   siloEgress: []
+  # The pods that may reach the silos' gateways, which authenticate nobody: [{ namespace: ledger, podLabels: { app: payer } }]
+  grainClients: []

@@ -29,13 +29,13 @@ internal sealed class ExchangeCalls(Uri exchange, string token, string account, 
     };
     private readonly SemaphoreSlim _depositor = new(1);
     private readonly string _run = RandomNumberGenerator.GetHexString(8, lowercase: true);
+    private long _customers;
 
-    public long? SiloMemory => null;
-
-    public Task PrepareAsync(CancellationToken stop) => Task.CompletedTask;
-
-    public ValueTask<(Operation Operation, Func<Task<string?>> Make)?> NextAsync(long call, CancellationToken stop) =>
-        new((Operation.Exchange, () => TryAsync($"load-{_run}-{call}")));
+    public ValueTask<Call?> NextAsync(long call, CancellationToken stop)
+    {
+        var customer = $"load-{_run}-{Interlocked.Increment(ref _customers)}";
+        return new(new Call(Operation.Exchange, async () => await TryAsync(customer) is { } code ? new Failure(code) : null));
+    }
 
     public ValueTask DisposeAsync()
     {

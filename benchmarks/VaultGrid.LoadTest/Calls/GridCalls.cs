@@ -1,66 +1,67 @@
-using System.Threading.Channels;
+using System.Security.Cryptography;
 
 namespace VaultGrid.LoadTest;
 
-/// <summary>A mix of calls to a grid. Requests are written and approved ahead of their calls.</summary>
-internal sealed class GridCalls(LoadTarget target, OperationMix mix) : ICalls
+/// <summary>A mix of calls to a grid.</summary>
+internal sealed class GridCalls(LoadTarget target, OperationMix mix, KeyStatus key, ISigning? signing, Payments? payments) : ICalls
 {
-    private const int Prepared = 512;
-
-    private readonly Channel<(RequestSubmission Submission, IReadOnlyList<RequestApproval> Approvals)> _requests = Channel.CreateBounded<(
-        RequestSubmission,
-        IReadOnlyList<RequestApproval>
-    )>(Prepared);
-
-    private Task _preparing = Task.CompletedTask;
-
     public long? SiloMemory => target.SiloMemory;
 
-    public async Task PrepareAsync(CancellationToken stop)
+    /// <summary>Looks key and account up, and makes the first calls ready.</summary>
+    public static async Task<GridCalls> OpenAsync(LoadTarget target, OperationMix mix, CancellationToken cancellationToken)
     {
-        if (mix.Sign == 0)
-            return;
-        _preparing = Task.Run(() => WriteRequestsAsync(stop), CancellationToken.None);
-        await _requests.Reader.WaitToReadAsync(stop);
+        var (settings, pays) = (target.Settings, mix.Has(Operation.Pay));
+        var account = settings.Account is { } named ? await AccountAsync(named) : null;
+        var (cluster, name) = account is null ? (settings.Cluster, settings.Key) : (account.Clusters[0], KeyOf(account));
+        var key = (await target.Grid.GetKeyAsync(cluster, name, cancellationToken)).OrEnd($"key '{name}' of cluster {cluster}");
+        var hasRules = KeyPolicy.Parse(key.PolicyDocument.Span).OrEnd($"the policy of '{name}'").Rules is not null;
+        if (account is null && (pays || (hasRules && mix.Has(Operation.Sign))))
+            account = await AccountAsync(name.ToString());
+        if (account is not null && (pays || mix.Has(Operation.Sign)))
+            LoadGuards.CheckChain(account, settings, pays);
+
+        var payments = pays ? await Payments.OpenAsync(target, account!, cancellationToken) : null;
+        ISigning? signing = null;
+        if (mix.Has(Operation.Sign))
+        {
+            var subjects = new SigningSubjects(account, settings.Payee);
+            signing =
+                settings.Admins.Count > 0
+                    ? new ApprovedSigning(target, key, subjects)
+                    : await OwnCallSigning.OpenAsync(target, key, subjects, cancellationToken);
+        }
+
+        return new GridCalls(target, mix, key, signing, payments);
+
+        async Task<WalletAccountStatus> AccountAsync(string name) =>
+            (await target.Grid.Wallet.GetAccountAsync(name, cancellationToken)).OrEnd($"account '{name}' (--from)");
     }
 
-    public async ValueTask<(Operation Operation, Func<Task<string?>> Make)?> NextAsync(long call, CancellationToken stop)
+    public async ValueTask<Call?> NextAsync(long call, CancellationToken stop)
     {
         var operation = mix.At(call);
-        if (operation == Operation.Audit)
-            return (operation, () => CodeOfAsync(target.AuditAsync(CancellationToken.None)));
-        if (operation == Operation.Status)
-            return (operation, () => CodeOfAsync(target.Grid.GetGridAsync(CancellationToken.None)));
-        try
+        var make = operation switch
         {
-            var (submission, approvals) = await _requests.Reader.ReadAsync(stop);
-            return (operation, () => CodeOfAsync(target.Grid.ExecuteApprovedAsync(submission, approvals, CancellationToken.None)));
-        }
-        catch (OperationCanceledException)
-        {
-            return null;
-        }
+            Operation.Pay => payments!.Next(),
+            Operation.Sign => await signing!.NextAsync(stop),
+            Operation.Audit => () => Failure.OfAsync(AuditAsync()),
+            _ => () => Failure.OfAsync(target.Grid.GetGridAsync(CancellationToken.None)),
+        };
+        return make is null ? null : new Call(operation, make);
     }
+
+    public async Task<PaymentCheck?> CheckAsync() => payments is null ? null : await payments.CheckAsync();
 
     public async ValueTask DisposeAsync()
     {
-        await _preparing;
+        if (signing is IAsyncDisposable preparing)
+            await preparing.DisposeAsync();
         await target.DisposeAsync();
     }
 
-    private static async Task<string?> CodeOfAsync<T>(Task<Outcome<T>> call)
-        where T : notnull => (await call).Refusal?.Code.Name();
+    private static KeyId KeyOf(WalletAccountStatus account) =>
+        account.KeyId ?? throw new LoadException($"the key of '{account.Name}' is not in the grid");
 
-    private async Task WriteRequestsAsync(CancellationToken stop)
-    {
-        try
-        {
-            while (true)
-                await _requests.Writer.WriteAsync(target.NewRequest(), stop);
-        }
-        catch (OperationCanceledException)
-        {
-            // The load has ended.
-        }
-    }
+    private Task<Outcome<SignatureStatus>> AuditAsync() =>
+        target.Grid.AuditSignAsync(key.Cluster, key.KeyId, null, RandomNumberGenerator.GetBytes(8), CancellationToken.None);
 }

@@ -4,11 +4,26 @@ namespace VaultGrid.LoadTest;
 internal interface ICalls : IAsyncDisposable
 {
     /// <summary>The resident memory of the silo in bytes; null where it is somebody else's process.</summary>
-    long? SiloMemory { get; }
+    long? SiloMemory => null;
 
-    /// <summary>Completes when the first call is ready. Further ones are made ready until <paramref name="stop"/>.</summary>
-    Task PrepareAsync(CancellationToken stop);
+    /// <summary>The call with a number. Null where the load has ended, or has reached its bound.</summary>
+    ValueTask<Call?> NextAsync(long call, CancellationToken stop);
 
-    /// <summary>The call with a number, which answers null or the code of its failure. Null where the load has ended.</summary>
-    ValueTask<(Operation Operation, Func<Task<string?>> Make)?> NextAsync(long call, CancellationToken stop);
+    /// <summary>After the load: what has become of its payments, if it made any.</summary>
+    Task<PaymentCheck?> CheckAsync() => Task.FromResult<PaymentCheck?>(null);
+}
+
+/// <summary>A call that is ready. Only <paramref name="Make"/> is timed; it answers null for a success.</summary>
+internal sealed record Call(Operation Operation, Func<Task<Failure?>> Make);
+
+/// <summary>Why a call failed.</summary>
+/// <param name="Code">The refusal's code.</param>
+/// <param name="Reason">Its reason, where the grid names one.</param>
+/// <param name="Detail">Its sentence.</param>
+internal sealed record Failure(string Code, string? Reason = null, string? Detail = null)
+{
+    public static Failure? Of(Refusal? refusal) => refusal is null ? null : new(refusal.Code.Name(), refusal.Reason?.Name, refusal.Detail);
+
+    public static async Task<Failure?> OfAsync<T>(Task<Outcome<T>> call)
+        where T : notnull => Of((await call).Refusal);
 }

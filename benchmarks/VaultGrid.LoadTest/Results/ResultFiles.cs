@@ -5,24 +5,43 @@ namespace VaultGrid.LoadTest;
 /// <summary>Writes what came of a load: load.json, load.svg, and a few lines for who waits.</summary>
 internal static class ResultFiles
 {
-    private static readonly JsonSerializerOptions Indented = new() { WriteIndented = true };
+    private const int ShownFaults = 10;
 
-    /// <returns>The picture's path.</returns>
-    public static string Write(DirectoryInfo directory, LoadPlan plan, LoadResult result)
+    private static readonly JsonSerializerOptions Indented = new(JsonSerializerDefaults.Web) { WriteIndented = true };
+
+    public static void Write(DirectoryInfo directory, LoadReport report, bool printsJson)
     {
-        directory.Create();
+        var (json, picture) = (JsonOf(report), Path.Combine(directory.FullName, "load.svg"));
+        var title = report.Stages is [var only]
+            ? only.Plan.ToString()
+            : $"1 to {report.Stages[^1].Plan.Callers} callers, {report.Best.Plan.Mix}";
+        File.WriteAllText(Path.Combine(directory.FullName, "load.json"), json + "\n");
+        File.WriteAllText(picture, LatencyPicture.Draw(title, [.. report.Stages.SelectMany(stage => stage.Seconds)]));
+        foreach (var line in printsJson ? [json] : Summary(report).Append(picture))
+            Console.WriteLine(line);
+    }
+
+    private static string JsonOf(LoadReport report)
+    {
+        var result = report.Best;
         var json = new
         {
-            load = plan.ToString(),
+            load = result.Plan.ToString(),
             seconds = result.Elapsed.TotalSeconds,
-            operations = result
-                .Operations.Where(operation => operation.Succeeded > 0 || !operation.Refused.IsEmpty)
+            operations = Used(result)
                 .Select(operation => new
                 {
-                    name = operation.Operation.ToString().ToLowerInvariant(),
+                    name = NameOf(operation),
                     count = operation.Succeeded,
-                    perSecond = Math.Round(operation.Succeeded / result.Elapsed.TotalSeconds, 1),
-                    refused = operation.Refused.OrderBy(pair => pair.Key, StringComparer.Ordinal).ToDictionary(),
+                    perSecond = PerSecond(operation.Succeeded, result),
+                    refused = operation.Failures.AggregateBy(same => same.First.Code, 0L, (sum, same) => sum + same.Count).ToDictionary(),
+                    reasons = operation.Failures.Select(same => new
+                    {
+                        same.First.Code,
+                        same.First.Reason,
+                        same.First.Detail,
+                        same.Count,
+                    }),
                     milliseconds = Latencies(operation.Latencies),
                 }),
             timeline = result.Seconds.Select(
@@ -34,25 +53,57 @@ internal static class ResultFiles
                         milliseconds = Latencies(second),
                     }
             ),
+            stages = report.Stages.Select(stage => new
+            {
+                load = stage.Plan.ToString(),
+                perSecond = PerSecond(stage.Succeeded, stage),
+                stage.Refused,
+                stage.EndedEarly,
+            }),
+            payments = report.Payments,
             siloResidentBytes = result.SiloMemory is { } memory ? new { before = memory.Before, after = memory.After } : null,
         };
-        File.WriteAllText(Path.Combine(directory.FullName, "load.json"), JsonSerializer.Serialize(json, Indented) + "\n");
-        foreach (var operation in json.operations)
+        return JsonSerializer.Serialize(json, Indented);
+    }
+
+    private static IEnumerable<string> Summary(LoadReport report)
+    {
+        var result = report.Best;
+        foreach (var stage in report.Stages.Count > 1 ? report.Stages : [])
         {
-            var latencies = operation.milliseconds;
-            Console.WriteLine(
-                $"{operation.name, -6} {operation.count, 8} done, {operation.perSecond}/s, p50 {latencies.p50} p90 {latencies.p90} p99 {latencies.p99} p99.9 {latencies.p999} max {latencies.max} ms"
-            );
-            foreach (var (code, count) in operation.refused)
-                Console.WriteLine($"       {count, 8} refused with {code}");
+            var remark =
+                stage == result ? ": the most"
+                : stage.EndedEarly ? ", ended early"
+                : "";
+            yield return $"{stage.Plan.Callers, 6} callers {PerSecond(stage.Succeeded, stage), 8}/s, {stage.Refused} refused{remark}";
+        }
+
+        foreach (var operation in Used(result))
+        {
+            var (p50, p90, p99, p999, max) = Latencies(operation.Latencies);
+            yield return $"{NameOf(operation), -6} {operation.Succeeded, 8} done, {PerSecond(operation.Succeeded, result)}/s, "
+                + $"p50 {p50} p90 {p90} p99 {p99} p99.9 {p999} max {max} ms";
+            foreach (var ((code, reason, detail), count) in operation.Failures)
+                yield return $"       {count, 8} refused with {code}{(reason is null ? "" : $" ({reason})")}: {detail}".TrimEnd(':', ' ');
         }
 
         if (result.SiloMemory is { } resident)
-            Console.WriteLine($"silo   {resident.Before >> 20} MiB resident before, {resident.After >> 20} MiB after");
-        var picture = Path.Combine(directory.FullName, "load.svg");
-        File.WriteAllText(picture, LatencyPicture.Draw(plan.ToString(), result.Seconds));
-        return picture;
+            yield return $"silo   {resident.Before >> 20} MiB resident before, {resident.After >> 20} MiB after";
+        if (report.Payments is not var (ordered, paid, isOnChain, faults))
+            yield break;
+        yield return faults.Count == 0
+            ? $"check  {paid} of {ordered} ids are paid, each once, by {(isOnChain ? "the payee's balance on the chain" : "the wallet's word")}"
+            : $"check  FAILED for {faults.Count} of {ordered} ids";
+        foreach (var fault in faults.Take(ShownFaults))
+            yield return $"       {fault}";
     }
+
+    private static IEnumerable<OperationRecord> Used(LoadResult result) =>
+        result.Operations.Where(operation => operation.Succeeded + operation.Refused > 0);
+
+    private static string NameOf(OperationRecord operation) => operation.Operation.ToString().ToLowerInvariant();
+
+    private static double PerSecond(long count, LoadResult result) => Math.Round(count / result.Elapsed.TotalSeconds, 1);
 
     private static Percentiles Latencies(Histogram histogram) =>
         new(
@@ -65,7 +116,5 @@ internal static class ResultFiles
 
     private static double Milliseconds(TimeSpan time) => Math.Round(time.TotalMilliseconds, 3);
 
-#pragma warning disable IDE1006, SA1300 // Names as JSON has them.
-    private sealed record Percentiles(double p50, double p90, double p99, double p999, double max);
-#pragma warning restore IDE1006, SA1300
+    private sealed record Percentiles(double P50, double P90, double P99, double P999, double Max);
 }

@@ -12,12 +12,11 @@ internal sealed class LoadRun(ICalls calls, LoadPlan plan)
     private readonly Histogram[] _seconds = [.. Enumerable.Range(0, (int)plan.Duration.TotalSeconds + 1).Select(_ => new Histogram())];
     private long _started;
     private long _next = -1;
+    private volatile bool _isSpent;
 
     public async Task<LoadResult> RunAsync(CancellationToken cancellationToken)
     {
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        await calls.PrepareAsync(ending.Token);
-
         Console.Error.WriteLine($"{plan}, {plan.Duration.TotalSeconds:0} s");
         var before = calls.SiloMemory;
         _started = Stopwatch.GetTimestamp();
@@ -28,7 +27,10 @@ internal sealed class LoadRun(ICalls calls, LoadPlan plan)
         await ending.CancelAsync();
         await telling;
         var used = (int)Math.Min(_seconds.Length, Math.Ceiling(elapsed.TotalSeconds));
-        return new LoadResult(elapsed, _operations, _seconds[..used], before is { } was ? (was, calls.SiloMemory!.Value) : null);
+        return new LoadResult(plan, elapsed, _operations, _seconds[..used], before is { } was ? (was, calls.SiloMemory!.Value) : null)
+        {
+            EndedEarly = _isSpent || cancellationToken.IsCancellationRequested,
+        };
     }
 
     private Task ClosedAsync(CancellationToken stop) =>
@@ -39,7 +41,7 @@ internal sealed class LoadRun(ICalls calls, LoadPlan plan)
                     Task.Run(
                         async () =>
                         {
-                            while (!stop.IsCancellationRequested)
+                            while (!stop.IsCancellationRequested && !_isSpent)
                                 await CallAsync(Interlocked.Increment(ref _next), null, stop);
                         },
                         CancellationToken.None
@@ -50,7 +52,7 @@ internal sealed class LoadRun(ICalls calls, LoadPlan plan)
     private async Task OpenAsync(double rate, CancellationToken stop)
     {
         using var underWay = new SemaphoreSlim(MostUnderWay);
-        for (long call = 0; !stop.IsCancellationRequested; call++)
+        for (long call = 0; !stop.IsCancellationRequested && !_isSpent; call++)
         {
             var due = _started + (long)(call / rate * Stopwatch.Frequency);
             var wait = TimeSpan.FromSeconds((due - Stopwatch.GetTimestamp()) / (double)Stopwatch.Frequency);
@@ -83,7 +85,10 @@ internal sealed class LoadRun(ICalls calls, LoadPlan plan)
     private async Task CallAsync(long call, long? due, CancellationToken stop)
     {
         if (await calls.NextAsync(call, stop) is not var (operation, make))
+        {
+            _isSpent |= !stop.IsCancellationRequested;
             return;
+        }
 
         var begun = due ?? Stopwatch.GetTimestamp();
         var refusal = await make();
@@ -108,7 +113,7 @@ internal sealed class LoadRun(ICalls calls, LoadPlan plan)
             }
 
             var last = _seconds[second];
-            var refused = _operations.Sum(operation => operation.Refused.Values.Sum());
+            var refused = _operations.Sum(operation => operation.Refused);
             Console.Error.WriteLine(
                 $"{second + 1, 5} s  {last.Count, 6}/s  p50 {last.Percentile(0.5).TotalMilliseconds, 7:0.00} ms  p99 {last.Percentile(0.99).TotalMilliseconds, 7:0.00} ms  refused {refused}"
             );

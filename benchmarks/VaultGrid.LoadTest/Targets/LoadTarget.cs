@@ -1,58 +1,99 @@
-using System.Security.Cryptography;
-using VaultGrid.Model.Certificates;
+using Microsoft.Extensions.Configuration;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Options;
+using VaultGrid.Client.Grains;
+using VaultGrid.Client.Hosting;
 
 namespace VaultGrid.LoadTest;
 
-/// <summary>A grid under load: the way in, and what is needed to make approved requests for one of its keys.</summary>
-internal abstract class LoadTarget : IAsyncDisposable
+/// <summary>A grid under load, reached as a service reaches it, but without second attempts: every failure is to be seen.</summary>
+/// <param name="own">The grid, where it was started for the test.</param>
+internal sealed class LoadTarget(OwnGrid? own) : IAsyncDisposable
 {
-    private static readonly TimeSpan Life = TimeSpan.FromHours(2);
+    private IHost? _host;
+    private string? _bundleWithRoot;
 
-    private uint _account;
+    public TargetSettings Settings { get; private set; } = null!;
 
-    /// <summary>The grid; a client that makes no second attempts, so that every failure is seen.</summary>
-    public abstract IVaultGrid Grid { get; }
+    /// <summary>The client's settings, with those that came from variables.</summary>
+    public VaultGridOptions Client => Get<IOptions<VaultGridOptions>>().Value;
+
+    public IVaultGrid Grid => Get<IVaultGrid>();
 
     /// <summary>The resident memory of the silo in bytes; null where it is somebody else's process.</summary>
-    public virtual long? SiloMemory => null;
+    public long? SiloMemory => own?.SiloMemory;
 
-    protected abstract ulong Revocations { get; }
+    public T Get<T>()
+        where T : notnull => _host!.Services.GetRequiredService<T>();
 
-    /// <summary>The key, looked up once.</summary>
-    protected KeyStatus Key { get; set; } = null!;
-
-    /// <summary>Makes a fresh request with fresh approvals.</summary>
-    public (RequestSubmission Submission, IReadOnlyList<RequestApproval> Approvals) NewRequest()
+    /// <summary>No call is made before the guards have passed.</summary>
+    public async Task ConnectAsync(TargetSettings settings, CancellationToken cancellationToken)
     {
-        var document = RequestDocument.Of(
-            new SignRequest
-            {
-                Id = LocalRequests.NewId(),
-                Cluster = Key.Cluster,
-                Policy = Key.Policy,
-                Revocations = Revocations,
-                Expires = DateTimeOffset.FromUnixTimeSeconds(TimeProvider.System.GetUtcNow().ToUnixTimeSeconds()) + Life,
-                Purpose = "load test",
-                Key = Key.Key,
-                Path = DerivationPath.Parse($"m/44'/60'/0'/0/{Interlocked.Increment(ref _account) % 1_000_000}").Value,
-                Subject = new SigningSubject.Digest(Hash256.Sha256(RandomNumberGenerator.GetBytes(32))),
-            }
-        );
-        return (
-            new RequestSubmission(document.Utf8, null),
-            [.. Approve(document).Select(approval => new RequestApproval(approval.Certificate, approval.Signature))]
-        );
+        Settings = settings;
+        var builder = Host.CreateEmptyApplicationBuilder(null);
+        builder.Configuration.AddEnvironmentVariables();
+        builder.Services.AddSingleton<IHostLifetime, NoLifetime>().AddVaultGrid(Configure);
+        if (settings.OverGrains)
+            AddGrainClient(builder);
+        _host = builder.Build();
+        foreach (var site in settings.OverGrains ? [] : Client.Address!.Split(','))
+            _ = LoadGuards.Address(site, settings.MayBeRemote);
+        await _host.StartAsync(cancellationToken);
     }
 
-    /// <summary>Asks for an audit signature over eight random bytes.</summary>
-    public Task<Outcome<SignatureStatus>> AuditAsync(CancellationToken cancellationToken) =>
-        Grid.AuditSignAsync(Key.Cluster, Key.KeyId, null, RandomNumberGenerator.GetBytes(8), cancellationToken);
+    public async ValueTask DisposeAsync()
+    {
+        if (_host is not null)
+            await _host.StopAsync();
+        _host?.Dispose();
+        if (_bundleWithRoot is not null)
+            File.Delete(_bundleWithRoot);
+        if (own is not null)
+            await own.DisposeAsync();
+    }
 
-    public abstract ValueTask DisposeAsync();
+    private void AddGrainClient(HostApplicationBuilder builder)
+    {
+        var options = builder.Configuration.GetSection(GrainClientOptions.Section).Get<GrainClientOptions>() ?? new();
+        options.Connection = Settings.GrainClientConnection ?? options.Connection;
+        builder.AddVaultGridGrainClient(options);
+        LoadGuards.CheckDatabase(options.Connection, Settings.MayBeRemote);
+        builder
+            .Logging.AddSimpleConsole()
+            .AddConsole(console => console.LogToStandardErrorThreshold = LogLevel.Trace)
+            .SetMinimumLevel(LogLevel.None)
+            .AddFilter(typeof(SiloPatience).FullName, LogLevel.Warning);
+    }
 
-    protected abstract IEnumerable<Approval> Approve(RequestDocument request);
+    private void Configure(VaultGridOptions client)
+    {
+        client.Address = Settings.Address ?? client.Address;
+        client.CertificateFile = Settings.CertificateFile ?? client.CertificateFile;
+        client.KeyFile = Settings.KeyFile ?? client.KeyFile;
+        client.PassphraseFile = Settings.PassphraseFile ?? client.PassphraseFile;
+        client.AuthoritiesFile = Settings.AuthoritiesFile ?? client.AuthoritiesFile;
+        client.PinsFile = Settings.PinsFile ?? client.PinsFile;
+        (client.Retries, client.AllowUnverified) = (0, true);
+        if (Settings.RootFile is { } root && client.AuthoritiesFile is { } bundle)
+            client.AuthoritiesFile = JoinBundle(root, bundle);
+    }
 
-    protected static ulong ListNumber(TrustedAuthorities trusted) =>
-        trusted.ListNumber(CertificateRole.AdminCa, null, TimeProvider.System.GetUtcNow())
-        ?? throw new LoadException("the CA bundle has no revocation list of the Admin CA");
+    // A host reads its Root from its bundle.
+    private string JoinBundle(string root, string bundle)
+    {
+        var known = KnownAuthorities.Open(File.ReadAllText(root), File.ReadAllText(bundle), TimeProvider.System.GetUtcNow()).OrEnd(bundle);
+        _bundleWithRoot = Path.GetTempFileName();
+        File.WriteAllText(_bundleWithRoot, known.Current.ToBundle().ToPem());
+        return _bundleWithRoot;
+    }
+
+    // Ctrl-C ends the load and not the host, which the last check needs.
+    private sealed class NoLifetime : IHostLifetime
+    {
+        public Task WaitForStartAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+        public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+    }
 }

@@ -36,5 +36,5 @@
 {{- end }}
 {{- end }}
 {{- else if lookup "v1" "Namespace" "" "default" }}
-{{- fail "part=kept must not belong to a release; pipe 'helm template' into 'kubectl apply -f -'" }}
+{{- fail (printf "part=%s must not belong to a release; pipe 'helm template' into 'kubectl apply -f -'" .Values.part) }}
 {{- end }}

@@ -179,6 +179,39 @@ public sealed class ChartTests
         Assert.Contains(kept.OfKind("PersistentVolumeClaim"), claim => Namespace(claim) == "vaultgrid-screener");
     }
 
+    [Theory]
+    [InlineData(false, "--grid=https://relay.vaultgrid-relays.svc"), InlineData(true, "--grains")]
+    public async Task The_load_test_is_a_Job_that_runs_once_and_is_no_part_of_a_release(bool grains, string way)
+    {
+        var values = $"loadTest.args[0]=--from=hot,loadTest.grains={(grains ? "true" : "false")}";
+        var job = Assert.Single((await Manifests.ChartAsync(values, "part=load-test")).OfKind("Job"));
+
+        var pod = Pods(job).Single();
+        Assert.Equal((0, "Never"), ((int)job["spec"]!["backoffLimit"]!, (string?)pod["restartPolicy"]));
+        Assert.Equal([way, "--from=hot"], Container(pod, "load-test")["args"]!.AsArray().GetValues<string>().TakeLast(2));
+        Assert.Equal(grains, Secrets(pod).Contains("database"));
+        Assert.DoesNotContain(await Manifests.ChartAsync(values), item => Namespace(item) == Namespace(job));
+    }
+
+    [Fact]
+    public async Task A_grain_client_reaches_the_gateways_alone_and_is_named_by_namespace_and_labels()
+    {
+        const string Values = "networkPolicy.grainClients[0].namespace=ledger,networkPolicy.grainClients[0].podLabels.app=payer";
+        var policies = (await Manifests.ChartAsync(Values)).OfKind("NetworkPolicy").Where(policy => Name(policy) == "silos").ToList();
+
+        Assert.NotEmpty(policies);
+        Assert.All(
+            policies.Select(policy =>
+                policy["spec"]!["ingress"]!.AsArray().Single(rule => rule!.ToJsonString().Contains("ledger", StringComparison.Ordinal))!
+            ),
+            rule =>
+            {
+                Assert.Equal("payer", (string?)Assert.Single(rule["from"]!.AsArray())!["podSelector"]!["matchLabels"]!["app"]);
+                Assert.Equal(30000, (int)Assert.Single(rule["ports"]!.AsArray())!["port"]!);
+            }
+        );
+    }
+
     [Fact]
     public async Task The_sample_exchange_has_a_ledger_that_outlives_it_and_reaches_only_relays()
     {

@@ -5,13 +5,17 @@ using VaultGrid.Crypto.Ethereum;
 
 namespace VaultGrid.Sdk.Tests;
 
-/// <summary>Through <c>AddVaultGrid()</c>, a relay, a silo and enclaves, to anvil.</summary>
-public sealed class RealGridConformance(WalletGrid grid) : WalletConformance, IAsyncLifetime
+public sealed class RestConformance(WalletGrid grid) : RealGridConformance(grid, grid.NewHost());
+
+public sealed class GrainClientConformance(WalletGrid grid) : RealGridConformance(grid, grid.NewGrainClientHost());
+
+/// <summary>Through <c>AddVaultGrid()</c>, a silo and enclaves, to anvil.</summary>
+public abstract class RealGridConformance(WalletGrid grid, HostApplicationBuilder host) : WalletConformance, IAsyncLifetime
 {
     // Anvil's second account.
     private const string Customer = "0x70997970C51812dc3A010C7d01b50e0d17dc79C8";
 
-    private readonly IHost _host = grid.NewHost().Build();
+    private readonly IHost _host = host.Build();
 
     protected override IVaultGrid Grid => _host.Services.GetRequiredService<IVaultGrid>();
 
@@ -21,6 +25,7 @@ public sealed class RealGridConformance(WalletGrid grid) : WalletConformance, IA
 
     public async ValueTask InitializeAsync()
     {
+        await _host.StartAsync(Cancel);
         Account = (await grid.OpenAsync()).Name;
         await Chain.AutomineAsync(false, Cancel);
     }
@@ -28,7 +33,9 @@ public sealed class RealGridConformance(WalletGrid grid) : WalletConformance, IA
     public async ValueTask DisposeAsync()
     {
         await Chain.AutomineAsync(true);
+        await _host.StopAsync();
         _host.Dispose();
+        GC.SuppressFinalize(this);
     }
 
     protected override Task ApproveAsync(RequestId request) => grid.ApproveAsync(request);

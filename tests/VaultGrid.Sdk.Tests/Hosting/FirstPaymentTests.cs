@@ -17,10 +17,7 @@ public sealed class FirstPaymentTests(WalletGrid grid)
     [Fact]
     public async Task The_sample_pays_once_it_is_approved()
     {
-        var own = Path.TrimEndingDirectorySeparator(AppContext.BaseDirectory);
-        var program = Path.Combine(own, "..", "..", Sample, Path.GetFileName(own), Sample + ".dll");
-        var settings = grid.Variables().Select(variable => $"{variable.Key}={variable.Value}");
-        var running = Command.RunAsync("env", [.. settings, "timeout", "300", "dotnet", program], grid.Local.Ceremony.Directory);
+        var running = Command.RunAsync("env", grid.Program(Sample), grid.Local.Ceremony.Directory);
 
         var payment = await Wait.ForAsync("the order", async () =>
         {

@@ -39,6 +39,28 @@ public sealed class HostTests(WalletGrid grid) : IDisposable
         Assert.Contains("resource.unknown", _log.Find("Information: getWalletAccount was refused"), StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("Connection", "", "set VaultGrid:GrainClient:Connection")]
+    [InlineData("Connection", "postgres://me:sec/ret@db/grid", "percent-encode")]
+    [InlineData("Conection", "Host=db", "Conection")]
+    public void A_wrong_setting_of_the_grain_client_is_named(string setting, string value, string message)
+    {
+        var failure = Assert.ThrowsAny<Exception>(() => grid.NewGrainClientHost(($"VaultGrid:GrainClient:{setting}", value)));
+        Assert.Contains(message, failure.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_grain_client_starts_without_a_silo_and_refuses_its_calls()
+    {
+        using var host = grid.NewGrainClientHost(("VaultGrid:GrainClient:ClusterId", "other"), (Section + "Timeout", "00:00:00.1")).Build();
+        await host.StartAsync(Cancel);
+
+        var refusal = (await Wallet(host).GetAccountAsync(WalletGrid.Treasury, Cancel)).Refusal;
+
+        Assert.Equal((RefusalCode.GridUnavailable, "no silo was reached within 0.1 seconds"), (refusal?.Code, refusal?.Detail));
+        await host.StopAsync(Cancel);
+    }
+
     [Fact]
     public async Task A_host_whose_grid_is_away_starts_unhealthy()
     {

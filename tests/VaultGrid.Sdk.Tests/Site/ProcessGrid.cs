@@ -40,6 +40,33 @@ public abstract class ProcessGrid
         return builder;
     }
 
+    /// <summary>The same for a host that calls grains, and knows of no relay.</summary>
+    public HostApplicationBuilder NewGrainClientHost(params (string Key, string? Value)[] settings)
+    {
+        var builder = NewHost(("VAULTGRID_GRID", null), ("VaultGrid:GrainClient:Connection", Local.GrainClientConnection));
+        builder.Configuration.AddInMemoryCollection(settings.Select(setting => KeyValuePair.Create(setting.Key, setting.Value)));
+        builder.AddVaultGridGrainClient();
+        return builder;
+    }
+
+    /// <summary>The arguments of <c>env</c> that start a program of this build with those variables.</summary>
+    public string[] Program(string project, params string[] arguments)
+    {
+        var own = Path.TrimEndingDirectorySeparator(AppContext.BaseDirectory);
+        var library = Path.Combine(own, "..", "..", project, Path.GetFileName(own), project + ".dll");
+        var variables = Variables().Select(variable => $"{variable.Key}={variable.Value}");
+        return
+        [
+            .. variables,
+            $"VaultGrid__GrainClient__Connection={Local.GrainClientConnection}",
+            "timeout",
+            "300",
+            "dotnet",
+            library,
+            .. arguments,
+        ];
+    }
+
     /// <summary>Has a quorum of administrators approve a request.</summary>
     public async Task ApproveAsync(RequestId id)
     {

@@ -21,7 +21,12 @@ public sealed class WalletGrid : ProcessGrid, IAsyncLifetime
     public async ValueTask InitializeAsync()
     {
         await Bitcoin.InitializeAsync();
-        var options = new LocalGridOptions { Chain = new(), StepTimeout = TimeSpan.FromMinutes(3) };
+        var options = new LocalGridOptions
+        {
+            Postgres = true,
+            Chain = new(),
+            StepTimeout = TimeSpan.FromMinutes(3),
+        };
         if (Bitcoin.Node.IsInstalled)
         {
             var settings = Bitcoin.Settings();

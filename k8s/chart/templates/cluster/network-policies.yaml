@@ -18,6 +18,10 @@ spec:
       ports: [{ protocol: TCP, port: 11111 }, { protocol: TCP, port: 30000 }]
     - from: [{{ include "vaultgrid.peer" "relay" }}]
       ports: [{ protocol: TCP, port: 30000 }]
+    {{- range $.Values.networkPolicy.grainClients }}
+    - from: [{ namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: {{ quote .namespace }} } }, podSelector: { matchLabels: {{ toJson .podLabels }} } }]
+      ports: [{ protocol: TCP, port: 30000 }]
+    {{- end }}
     - from: [{{ include "vaultgrid.neighbour" "monitoring" }}]
       ports: [{ protocol: TCP, port: 9464 }]
   egress:
