@@ -89,7 +89,7 @@ picture: ## photograph the console of a development grid, as docs/console.png
 	@eng/build eng/programs.slnf
 	@eng/picture docs/console.png
 
-conformance: ## test the wallet against your development node: EVM=URL, or BITCOIN=URL CREDENTIALS=FILE; else on Hardhat and litecoind
+conformance: ## test the wallet against your development node: EVM=URL, or BITCOIN=URL CREDENTIALS=FILE; else on Hardhat, litecoind and Bitcoin Knots
 	@eng/setup $(if $(EVM)$(BITCOIN),quick,test)
 	@eng/conformance
 

@@ -188,7 +188,7 @@ public sealed class BitcoinChainTests(BitcoinFaucet faucet) : IClassFixture<Bitc
         await client.UnspentAsync(wallet.Account).Refused(RefusalCode.ChainUnavailable, "25 % done");
         node.Reset();
         Assert.Single(await client.UnspentAsync(wallet.Account).Value());
-        Assert.Equal(0, node.CountOf("importmulti"));
+        Assert.Equal(0, node.CountOf(RegtestNode.ImportMethod));
     }
 
     [Fact]
@@ -198,23 +198,29 @@ public sealed class BitcoinChainTests(BitcoinFaucet faucet) : IClassFixture<Bitc
         await faucet.FundAsync(wallet.Script(1, 3), 600_000);
         await using var node = await NodeProxy.StartAsync(faucet.Node.Url);
 
-        // This node is built without descriptor wallets, but its importmulti takes the same requests.
-        node.Lie("getwalletinfo", _ => new JsonObject { ["descriptors"] = true, ["scanning"] = false });
-        var imported = new JsonArray();
-        node.On("listdescriptors", call => call.AnswerAsync(new JsonObject { ["descriptors"] = imported.DeepClone() }));
-        node.On("importdescriptors", call =>
-        {
-            foreach (var import in call.Parameters[0]!.AsArray())
-                imported.Add(import!.DeepClone());
-            call.Parameters.Root["method"] = "importmulti";
-            return call.PassAsync();
-        });
+        if (!RegtestNode.IsCurrent)
+            ImitateDescriptors();
         using BitcoinChain client = new(faucet.Settings(node)),
             later = new(faucet.Settings(node));
         Assert.Equal(3U, Assert.Single(await client.UnspentAsync(wallet.Account).Value()).Index);
         var imports = node.CountOf("importdescriptors");
         Assert.Single(await later.UnspentAsync(wallet.Account).Value());
         Assert.Equal(imports, node.CountOf("importdescriptors"));
+
+        // litecoind is built without descriptor wallets, but its importmulti takes the same requests.
+        void ImitateDescriptors()
+        {
+            node.Lie("getwalletinfo", _ => new JsonObject { ["descriptors"] = true, ["scanning"] = false });
+            var imported = new JsonArray();
+            node.On("listdescriptors", call => call.AnswerAsync(new JsonObject { ["descriptors"] = imported.DeepClone() }));
+            node.On("importdescriptors", call =>
+            {
+                foreach (var import in call.Parameters[0]!.AsArray())
+                    imported.Add(import!.DeepClone());
+                call.Parameters.Root["method"] = "importmulti";
+                return call.PassAsync();
+            });
+        }
     }
 
     [Fact]

@@ -218,6 +218,9 @@ public sealed class BitcoinFeeTests(BitcoinFeeTests.CheapNode node) : IClassFixt
     {
         var proxy = await NodeProxy.StartAsync(Faucet.Node.Url);
         proxy.Lie("getmempoolinfo", _ => new JsonObject { ["mempoolminfee"] = 0.000001m, ["incrementalrelayfee"] = satoshi / 100_000 });
+
+        // A current node makes an estimate from the few payments of other tests.
+        proxy.Lie("estimatesmartfee", _ => new JsonObject { ["blocks"] = 0 });
         return proxy;
     }
 

@@ -27,7 +27,8 @@ public sealed class NodeWalletTests(BitcoinFaucet faucet) : IClassFixture<Bitcoi
         // A node with descriptors is asked for their methods, and litecoind lacks one.
         node.Lie("getnetworkinfo", _ => new JsonObject { ["version"] = 300_000 });
         var newer = (await client.ExamineAsync()).Nodes[0].Findings;
-        Assert.Equal("listdescriptors", Assert.Single(newer, finding => finding.Fitness != Fitness.Ok).Need.Method);
+        var lacking = newer.Where(finding => finding.Fitness != Fitness.Ok).Select(finding => finding.Need.Method);
+        Assert.Equal(RegtestNode.IsCurrent ? [] : ["listdescriptors"], lacking);
         Assert.Equal(wallets[0], wallets[1]);
 
         // Without the first method, a node isn't examined.
@@ -54,7 +55,7 @@ public sealed class NodeWalletTests(BitcoinFaucet faucet) : IClassFixture<Bitcoi
         node.Lie("getnetworkinfo", _ => new JsonObject { ["version"] = 240_000 });
         var (arrived, release) = (NewSignal(), NewSignal());
         var (running, most) = (0, 0);
-        node.On("importmulti", async call =>
+        node.On(RegtestNode.ImportMethod, async call =>
         {
             most = Math.Max(most, Interlocked.Increment(ref running));
             arrived.TrySetResult();
@@ -71,7 +72,7 @@ public sealed class NodeWalletTests(BitcoinFaucet faucet) : IClassFixture<Bitcoi
         release.SetResult();
         Assert.All(await opened, Assert.Empty);
         Assert.Equal(1, most);
-        Assert.Equal(1, node.CountOf("unloadwallet"));
+        Assert.Equal(RegtestNode.IsCurrent ? 0 : 1, node.CountOf("unloadwallet"));
         wallets.ForEach(wallet => wallet.Dispose());
     }
 
@@ -80,9 +81,11 @@ public sealed class NodeWalletTests(BitcoinFaucet faucet) : IClassFixture<Bitcoi
     {
         using var wallet = await FundedAsync(2);
         await using var node = await NodeProxy.StartAsync(faucet.Node.Url);
-        node.On("importmulti", async call =>
+        node.On(RegtestNode.ImportMethod, async call =>
         {
-            call.Parameters.Add(new JsonObject { ["rescan"] = false });
+            // The node imports all, and has no block to search.
+            foreach (var import in call.Parameters[0]!.AsArray())
+                import!["timestamp"] = DateTimeOffset.UtcNow.AddDays(1).ToUnixTimeSeconds();
             await call.AskNodeAsync();
             call.Http.Abort();
         });
@@ -97,7 +100,7 @@ public sealed class NodeWalletTests(BitcoinFaucet faucet) : IClassFixture<Bitcoi
     {
         using var wallet = await FundedAsync(3);
         await using var node = await NodeProxy.StartAsync(faucet.Node.Url);
-        node.On("importmulti", async call =>
+        node.On(RegtestNode.ImportMethod, async call =>
         {
             await call.AskNodeAsync();
             node.Lie("getwalletinfo", _ => JsonNode.Parse("""{ "scanning": { "duration": 60, "progress": 0.5 } }"""));
@@ -108,7 +111,7 @@ public sealed class NodeWalletTests(BitcoinFaucet faucet) : IClassFixture<Bitcoi
 
         node.Reset();
         var times = new List<string>();
-        node.On("importmulti", call =>
+        node.On(RegtestNode.ImportMethod, call =>
         {
             times.Add(call.Parameters[0]![0]!["timestamp"]!.ToString());
             return call.PassAsync();
@@ -120,6 +123,7 @@ public sealed class NodeWalletTests(BitcoinFaucet faucet) : IClassFixture<Bitcoi
     [Fact]
     public async Task A_wallet_of_an_earlier_version_keeps_its_name_and_is_not_searched_again()
     {
+        Assert.SkipWhen(RegtestNode.IsCurrent, "earlier versions made such wallets only on nodes without descriptors");
         using var wallet = await FundedAsync(4);
         const string Name = "vaultgrid-7cb43de59e176604af5ecc8634167aac";
         await faucet.Node.CallAsync("", "createwallet", Name, true, true);
@@ -137,6 +141,17 @@ public sealed class NodeWalletTests(BitcoinFaucet faucet) : IClassFixture<Bitcoi
         using var client = new BitcoinChain(faucet.Settings(node));
         Assert.Single(await client.UnspentAsync(wallet.Account.WithMasterFingerprint(wallet.Fingerprint)).Value());
         Assert.Equal((0, 0), (node.CountOf("createwallet"), node.CountOf("importmulti")));
+    }
+
+    [Fact]
+    public async Task A_spend_that_pays_only_change_is_among_the_accounts_spends()
+    {
+        using var wallet = await FundedAsync(7);
+        using var client = new BitcoinChain(faucet.Settings());
+        var signed = Sign(wallet, await client.PrepareSweepAsync(wallet.Account, wallet.Script(1, 0), Rate).Value());
+        await client.SendAsync(signed);
+
+        Assert.Equal(signed.Id, Assert.Single(await client.SpendsAsync(wallet.Account, afterBlock: null).Value()).Id);
     }
 
     [Fact]

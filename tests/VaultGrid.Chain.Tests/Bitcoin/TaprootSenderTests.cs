@@ -12,7 +12,7 @@ public sealed class TaprootSenderTests
     private const string ControlBlock = "c079be667ef9dcbbac55a06295ce870b07029bfcdb2dce28d959f2815b16f81798";
 
     [Theory, InlineData(true), InlineData(false)]
-    public async Task Sender_is_named_with_an_index_and_untold_without(bool hasIndex)
+    public async Task Sender_is_named_unless_the_node_is_old_and_has_no_index(bool hasIndex)
     {
         await using var faucet = new BitcoinFaucet { Node = new() { Options = hasIndex ? ["-txindex"] : [] } };
         await faucet.InitializeAsync();
@@ -32,6 +32,6 @@ public sealed class TaprootSenderTests
         var block = await faucet.Node.CallAsync("", "generateblock", "raw(51)", new JsonArray(Convert.ToHexString(spend.ToBytes())));
 
         Assert.StartsWith("bcrt1p", coin.To, StringComparison.Ordinal);
-        Assert.Equal([hasIndex ? coin.To! : ""], await client.SendersAsync($"{spend.Id}", block.GetProperty("hash").GetString()!).Value());
+        Assert.Equal([hasIndex || RegtestNode.IsCurrent ? coin.To! : ""], await client.SendersAsync($"{spend.Id}", block.GetProperty("hash").GetString()!).Value());
     }
 }

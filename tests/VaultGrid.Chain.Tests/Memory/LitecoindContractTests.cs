@@ -43,7 +43,7 @@ public sealed class LitecoindContractTests(LitecoindContractTests.QuietNode fixt
     /// <summary>Its wallets don't send again what the pool has dropped.</summary>
     public sealed class QuietNode : IAsyncLifetime
     {
-        public BitcoinFaucet Faucet { get; } = new() { Node = new() { Options = ["-walletbroadcast=0"] } };
+        public BitcoinFaucet Faucet { get; } = new() { Node = new() { Options = ["-walletbroadcast=0", "-minrelaytxfee=0.00001"] } };
 
         public ValueTask InitializeAsync() => Faucet.InitializeAsync();
 

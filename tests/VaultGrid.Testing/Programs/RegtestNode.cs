@@ -8,17 +8,24 @@ using System.Text.Json.Nodes;
 namespace VaultGrid.Testing;
 
 /// <summary>
-/// A node with a chain of its own, on this machine's loopback alone: Debian's litecoind, a fork of Bitcoin Core. Its addresses have other
-/// prefixes, so tests give it scripts and descriptors.
+/// A node with a chain of its own, on this machine's loopback alone: Debian's litecoind, a fork of Bitcoin Core 0.21, or the Bitcoin
+/// Knots that <c>VAULTGRID_BITCOIND</c> names. Litecoin's addresses have other prefixes, so tests give a node scripts and descriptors.
 /// </summary>
 public sealed class RegtestNode : IAsyncLifetime
 {
-    private const string Program = "litecoind";
+    private static readonly string? Knots = Environment.GetEnvironmentVariable("VAULTGRID_BITCOIND") is { Length: > 0 } path ? path : null;
+    private static readonly string Program = Knots ?? "litecoind";
 
     private readonly string _folder = Directory.CreateTempSubdirectory("vg-regtest-").FullName;
     private readonly int _port = FreePort.Take();
     private readonly HttpClient _http = new();
     private Process? _node;
+
+    /// <summary>True for a current node, whose wallets have descriptors.</summary>
+    public static bool IsCurrent => Knots is not null;
+
+    /// <summary>The method that has a wallet watch scripts, and search for their coins.</summary>
+    public static string ImportMethod => IsCurrent ? "importdescriptors" : "importmulti";
 
     public Uri Url => new($"http://127.0.0.1:{_port}/");
 
@@ -32,7 +39,10 @@ public sealed class RegtestNode : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        if (!(Environment.GetEnvironmentVariable("PATH") ?? "").Split(':').Any(path => File.Exists(Path.Combine(path, Program))))
+        if (
+            !IsCurrent
+            && !(Environment.GetEnvironmentVariable("PATH") ?? "").Split(':').Any(path => File.Exists(Path.Combine(path, Program)))
+        )
             return;
         string[] arguments =
         [
@@ -46,12 +56,11 @@ public sealed class RegtestNode : IAsyncLifetime
             $"-rpcport={_port}",
             "-fallbackfee=0.0001",
             "-printtoconsole=0",
-            "-mempoolreplacement=1",
             // On regtest alone, a node checks its whole index after each block and its whole pool after each transaction.
             "-checkblockindex=0",
             "-checkmempool=0",
-            // What Litecoin has beyond Bitcoin would begin at block 432.
-            "-vbparams=mweb:9999999999:9999999999",
+            // Knots is to pass on what Core does. What Litecoin has beyond Bitcoin would begin at block 432.
+            .. IsCurrent ? ["-corepolicy"] : (string[])["-mempoolreplacement=1", "-vbparams=mweb:9999999999:9999999999"],
             .. Options,
         ];
         _node = Process.Start(Program, arguments);

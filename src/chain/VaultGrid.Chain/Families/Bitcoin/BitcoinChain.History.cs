@@ -81,15 +81,14 @@ public sealed partial class BitcoinChain
 
     private static async Task<ValueList<AccountSpend>> SpendsOfAsync(RpcNode node, WatchedAccount watched, string? afterBlock)
     {
-        const bool WithWatchOnly = true;
-        var listed = await CoreErrors.IfKnownAsync(ListAsync(afterBlock ?? "")) ?? await ListAsync("");
+        var coins = watched.CoinsAt(node);
+        var listed = await CoreErrors.IfKnownAsync(coins.ListSinceAsync(watched, afterBlock ?? ""))
+            ?? await coins.ListSinceAsync(watched, "");
         var spends =
             from entry in listed.GetProperty("transactions").EnumerateArray()
             where entry.Text("category") == "send" && entry.GetProperty("confirmations").GetInt64() >= 0
             let fee = Math.Max(0, -entry.GetProperty("fee").GetDecimal())
             select new AccountSpend(entry.Id("txid"), (ulong)(fee * BitcoinAmount.SatoshiPerBitcoin));
         return new(spends.DistinctBy(spend => spend.Id));
-
-        Task<JsonElement> ListAsync(string block) => watched.CallAsync(node, "listsinceblock", block, 1, WithWatchOnly);
     }
 }

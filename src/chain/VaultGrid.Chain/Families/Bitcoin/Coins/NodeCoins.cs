@@ -38,6 +38,25 @@ internal sealed class NodeCoins(RpcNode node)
         throw new NodeException(RefusalCode.ChainUnavailable, "blocks keep changing the account's coins while they are read");
     }
 
+    /// <summary>The answer of <c>listsinceblock</c>; the empty block stands for all.</summary>
+    public async Task<JsonElement> ListSinceAsync(WatchedAccount account, string block)
+    {
+        const bool WithWatchOnly = true,
+            WithRemoved = false,
+            WithChange = true;
+        JsonNode[] options = _omitsChange ? [] : [WithRemoved, WithChange];
+        try
+        {
+            return await account.CallAsync(node, "listsinceblock", [block, 1, WithWatchOnly, .. options]);
+        }
+        catch (NodeException failure) when (failure.Error?.Code == CoreErrors.WrongUsage && options.Length > 0)
+        {
+            // Older nodes lack include_change, without which a descriptor wallet leaves out what pays only change.
+            _omitsChange = true;
+            return await ListSinceAsync(account, block);
+        }
+    }
+
     private static Coin? CoinOf(WatchedAccount account, Outpoint outpoint, string script, JsonElement json, string amountName) =>
         account.PlaceOf(new Script(Convert.FromHexString(script))) is var (branch, index)
             ? new Coin(outpoint, json.GetProperty(amountName).Satoshi(), branch, index, json.GetProperty("confirmations").GetUInt64())
@@ -87,23 +106,13 @@ internal sealed class NodeCoins(RpcNode node)
     // Null where a later block has one of them.
     private async Task<HashSet<TransactionId>?> SpendsAfterAsync(WatchedAccount account, string block)
     {
-        const bool WithWatchOnly = true,
-            WithRemoved = false,
-            WithChange = true;
-        JsonNode[] options = _omitsChange ? [] : [WithRemoved, WithChange];
         try
         {
-            var listed = await account.CallAsync(node, "listsinceblock", [block, 1, WithWatchOnly, .. options]);
+            var listed = await ListSinceAsync(account, block);
             var spends = listed.GetProperty("transactions").EnumerateArray().Where(entry => entry.Text("category") == "send").ToList();
             if (spends.Exists(entry => entry.GetProperty("confirmations").GetInt64() > 0))
                 return null;
             return [.. spends.Select(entry => entry.Id("txid"))];
-        }
-        catch (NodeException failure) when (failure.Error?.Code == CoreErrors.WrongUsage && options.Length > 0)
-        {
-            // Older nodes lack include_change, without which a descriptor wallet leaves out what pays only change.
-            _omitsChange = true;
-            return await SpendsAfterAsync(account, block);
         }
         catch (NodeException failure) when (failure.Error?.Code == CoreErrors.NoSuchTransaction)
         {
