@@ -152,6 +152,19 @@ public sealed class EcdsaSessionTests : IDisposable
     }
 
     [Fact]
+    public void Seed_of_an_expired_instruction_is_wiped_by_the_next_opening()
+    {
+        var session = new CarriedSession(_holders.Signing(Transfer(0)), Watched, _holders[1]);
+
+        Watched.ClockSkew = TimeSpan.FromHours(2);
+        var later = _holders.Signing(Transfer(1)).Instruction with { Expires = Watched.Time.GetUtcNow().AddHours(3) };
+        Assert.Null(Watched.Ask(Workbench.Approved(later, Laptop, Phone)).Refusal);
+        Watched.ClockSkew = TimeSpan.Zero;
+
+        Refused(RefusalCode.SessionUnknown, session.Bring([]));
+    }
+
+    [Fact]
     public void Rules_are_checked_in_every_cycle_and_count_a_payment_when_its_part_leaves()
     {
         // Each of the holders stops at half of the total.

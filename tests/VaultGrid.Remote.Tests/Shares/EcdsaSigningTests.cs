@@ -28,6 +28,8 @@ public sealed class EcdsaSigningTests : IAsyncDisposable
         var account = await device.DeriveAsync(key, EvmPaths.FirstNonHardened).Must();
         await chain.FundAsync(EthereumAddress.Of(account.PublicKey), 9_000_000_000_000_000_000);
 
+        Refused(RefusalCode.PolicyAlgorithm, key.AccountAt(new DerivationPath(86, 0, 0, 0, 0), TaprootTweak.Key));
+
         await PayAsync(0, _nodes[0], _nodes[1]);
         await PayAsync(1, _nodes[2], _nodes[0]);
         await PayAsync(2, _nodes[1], _nodes[2]);

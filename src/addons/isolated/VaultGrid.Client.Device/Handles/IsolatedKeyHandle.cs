@@ -14,8 +14,9 @@ internal sealed class IsolatedKeyHandle(UserDevice device, RemoteKey key) : KeyH
         var kind =
             !view.IsShared ? KeyKind.Bip32
             : view.Algorithm == SigningAlgorithm.Ed25519 ? KeyKind.Ed25519
+            : view.IsSharedEcdsa() ? KeyKind.Ecdsa
             : KeyKind.Taproot;
-        var algorithms = view.IsSharedEcdsa() ? EcdsaExchange.Algorithms : kind.Algorithms();
+        var algorithms = kind == KeyKind.Ecdsa ? EcdsaExchange.Algorithms : kind.Algorithms();
         return new KeyDescription
         {
             Reference = new KeyReference.Isolated(view.Name),

@@ -40,7 +40,11 @@ public sealed record RemoteKey(KeyView View, IReadOnlyList<NodeCard> Nodes)
 
     /// <summary>Of a taproot or ed25519 key in shares: the key that signs at a path, which has no hardened steps.</summary>
     public Outcome<SigningKey> AccountAt(DerivationPath path, TaprootTweak? tweak = null) =>
-        Shares
+        (
+            View.IsSharedEcdsa()
+                ? new Refusal(RefusalCode.PolicyAlgorithm, $"'{View.Name}' signs with ECDSA: derive its extended key")
+                : Shares
+        )
             .Then(shared => SigningKey.Of(Suite, shared).Derive(path.Steps))
             .Then(account => tweak is { IsOutput: true } output ? account.TaprootOutput(output.MerkleRoot) : account);
 }

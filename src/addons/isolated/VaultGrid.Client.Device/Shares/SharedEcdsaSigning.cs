@@ -3,14 +3,13 @@ using VaultGrid.Model.Effects;
 namespace VaultGrid.Client.Device;
 
 /// <summary>
-/// Carries the letters of an ECDSA signature between the two holders that answer first. Nobody can tell which of the two has spoilt a
-/// session, so each other pair is tried then.
+/// Carries the letters of an ECDSA signature between two holders. Nobody can tell which of the two has spoilt a session, so the
+/// other pairs are tried then, beginning with those whose holders have failed least.
 /// </summary>
 internal sealed class SharedEcdsaSigning(DevicePlatforms platforms, Proposal proposal, RemoteKey key)
 {
     private readonly HolderPool _pool = new(platforms, proposal, key);
-    private readonly HashSet<(NodeCard, NodeCard)> _spoilt = [];
-    private readonly HashSet<(NodeCard, NodeCard)> _excused = [];
+    private readonly List<(NodeCard[] Pair, RefusalCode Code)> _failures = [];
 
     public async Task<Outcome<Several<PartSignature>>> RunAsync(Signable subject, CancellationToken cancellationToken)
     {
@@ -25,10 +24,7 @@ internal sealed class SharedEcdsaSigning(DevicePlatforms platforms, Proposal pro
             var parts = await ExchangeAsync(signers, cancellationToken);
             if (parts.Then(both => Sum(both, part, account.PublicKey, signers)).Is(out var signature, out refusal))
                 return new Several<PartSignature>([signature]);
-
-            // A session that has ended with an answer that got lost is nobody's fault, once.
-            if (refusal.Code != RefusalCode.SessionUnknown || !_excused.Add((first.Node, second.Node)))
-                _spoilt.Add((first.Node, second.Node));
+            _failures.Add(([first.Node, second.Node], refusal.Code));
             _pool.Failure = refusal;
         }
 
@@ -40,35 +36,36 @@ internal sealed class SharedEcdsaSigning(DevicePlatforms platforms, Proposal pro
             ? new PartSignature(account.Compressed.ToArray(), [.. sum.Signature.Compact, (byte)sum.Signature.RecoveryId!.Value])
             : new Refusal(RefusalCode.SessionMismatch, $"the part of {signers[0].Node.Name} or of {signers[1].Node.Name} is wrong");
 
-    // The first two that open a session and have not failed together, in the order of their shares; or none.
+    // The first of the best pairs to open its sessions; or none.
     private async Task<Signer[]> OpenAsync(CancellationToken cancellationToken)
     {
-        var opened = new List<Signer>();
-        var wanted = _pool.Holders.Where(node => _pool.Holders.Any(other => CanSign(node, other) || CanSign(other, node)));
-        await foreach (var (node, answer) in _pool.OpenAsync(wanted, cancellationToken))
+        var opened = new Dictionary<NodeCard, Signer>();
+        await foreach (var (node, answer) in _pool.OpenAsync(Pairs().SelectMany(pair => pair).Distinct(), cancellationToken))
         {
-            if (!answer.Is(out var value, out var refusal) || value.Length != Hash256.Length)
-            {
+            if (answer.Is(out var value, out var refusal) && value.Length == Hash256.Length)
+                opened[node] = new Signer(node, new Hash256(value));
+            else
                 _pool.LeaveOut(node, refusal);
-                continue;
-            }
 
-            opened.Add(new Signer(node, new Hash256(value)));
-            Signer[]? pair = (
-                from first in opened
-                from second in opened
-                where CanSign(first.Node, second.Node)
-                select new[] { first, second }
-            ).FirstOrDefault();
-            if (pair is not null)
-                return pair;
+            // A holder that spoils sessions slowly would otherwise use up the instruction's life, by always opening first.
+            var best = Pairs().GroupBy(pair => pair.Sum(FailuresOf)).MinBy(same => same.Key);
+            if (best?.FirstOrDefault(pair => pair.All(opened.ContainsKey)) is { } ready)
+                return [.. ready.Select(signer => opened[signer])];
         }
 
         return [];
 
-        bool CanSign(NodeCard first, NodeCard second) =>
-            _pool.PartyOf(first).Value < _pool.PartyOf(second).Value && !_spoilt.Contains((first, second));
+        int FailuresOf(NodeCard node) => _failures.Count(failure => failure.Pair.Contains(node));
     }
+
+    // Those that may still try, each in the order of its shares. A session that ended with a lost answer is nobody's fault, once.
+    private IEnumerable<NodeCard[]> Pairs() =>
+        from first in _pool.Holders
+        from second in _pool.Holders
+        where _pool.PartyOf(first).Value < _pool.PartyOf(second).Value
+        let pair = new[] { first, second }
+        where _failures.FindAll(failure => failure.Pair.SequenceEqual(pair)) is [] or [{ Code: RefusalCode.SessionUnknown }]
+        select pair;
 
     // Each round, both say their next letter to all that the other has said. After the last they say their parts.
     private async Task<Outcome<List<ReadOnlyMemory<byte>>>> ExchangeAsync(Signer[] signers, CancellationToken cancellationToken)
@@ -82,19 +79,18 @@ internal sealed class SharedEcdsaSigning(DevicePlatforms platforms, Proposal pro
                 let round = new EcdsaExchange(openings, signers[1 - place].Said, (byte)piece)
                 select _pool.AskAsync(signers[place].Node, round.ToBytes(), cancellationToken)
             );
-            foreach (var (node, answer) in answers)
-            {
-                if (answer.Is(out var said, out var refusal))
-                {
-                    signers.Single(signer => signer.Node == node).Said.Add(new RoundPart(said));
-                    continue;
-                }
 
-                // Any other refusal may be the doing of the other signer.
-                if (refusal.Code is RefusalCode.GridUnavailable or RefusalCode.ChannelWaiting)
-                    _pool.LeaveOut(node, refusal);
-                return HolderPool.Of(node, refusal);
-            }
+            // Only silence shows whose fault it is.
+            var refused = answers
+                .Where(asked => asked.Answer.Refusal is not null)
+                .Select(asked => (asked.Node, Why: asked.Answer.Refusal!))
+                .ToList();
+            foreach (var (node, why) in refused.Where(one => one.Why.Code is RefusalCode.GridUnavailable or RefusalCode.ChannelWaiting))
+                _pool.LeaveOut(node, why);
+            if (refused is [var first, ..])
+                return HolderPool.Of(first.Node, first.Why);
+            foreach (var (node, answer) in answers)
+                signers.Single(signer => signer.Node == node).Said.Add(new RoundPart(answer.Value));
         }
 
         return signers.Select(signer => new ReadOnlyMemory<byte>(signer.Said[^1].Bytes)).ToList();

@@ -1,3 +1,4 @@
+using System.Buffers.Binary;
 using System.Security.Cryptography;
 
 namespace VaultGrid.Node;
@@ -7,8 +8,12 @@ namespace VaultGrid.Node;
 internal sealed class EcdsaSession(SecretBytes stored)
 {
     private const int SeedLength = 32,
-        HeardAt = SeedLength,
+        ExpiryAt = SeedLength,
+        HeardAt = ExpiryAt + sizeof(long),
         SaidAt = HeardAt + Transcript.Length;
+
+    /// <summary>When its instruction expires.</summary>
+    public DateTimeOffset Expires => DateTimeOffset.FromUnixTimeSeconds(BinaryPrimitives.ReadInt64BigEndian(stored.Span[ExpiryAt..]));
 
     /// <summary>The header, and then the other signer's letters.</summary>
     public Transcript Heard
@@ -27,10 +32,11 @@ internal sealed class EcdsaSession(SecretBytes stored)
     public static Hash256 NameOf(Hash256 instruction, Hash256 value) =>
         Hash256.Of("remote-ecdsa-session", new WireWriter().Hash(instruction).Hash(value).Written);
 
-    public static SecretBytes Draw(RandomNumberGenerator random)
+    public static SecretBytes Draw(RandomNumberGenerator random, DateTimeOffset expires)
     {
         var stored = new SecretBytes(SaidAt + Transcript.Length);
         random.GetBytes(stored.Span[..SeedLength]);
+        BinaryPrimitives.WriteInt64BigEndian(stored.Span[ExpiryAt..], expires.ToUnixTimeSeconds());
         return stored;
     }
 

@@ -28,9 +28,12 @@ internal sealed class EcdsaSigner(NodeVault vault, AdmittedOrder order, UserKey 
     // Each opening has a seed of its own, also for the same instruction: a session that has ended must never be replayed.
     private Served Open()
     {
+        key.Sessions.EndAll(stored => new EcdsaSession(stored).Expires <= vault.Now);
         var value = new byte[Hash256.Length];
         vault.Random.GetBytes(value);
-        key.Sessions.Begin(EcdsaSession.NameOf(order.Hash, new Hash256(value)), () => EcdsaSession.Draw(vault.Random));
+        key.Sessions.Begin(EcdsaSession.NameOf(order.Hash, new Hash256(value)), () =>
+            EcdsaSession.Draw(vault.Random, order.Instruction.Expires)
+        );
         return new Served(value, Remark: "round");
     }
 

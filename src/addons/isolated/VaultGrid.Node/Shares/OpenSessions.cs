@@ -22,6 +22,12 @@ internal sealed class OpenSessions : IDisposable
 
     public SecretBytes? Take(Hash256 name) => _open.Remove(name, out var random) ? random : null;
 
+    public void EndAll(Func<SecretBytes, bool> isOver)
+    {
+        foreach (var (name, _) in _open.Where(session => isOver(session.Value)).ToList())
+            Take(name)!.Dispose();
+    }
+
     public void Load(ref WireReader reader)
     {
         for (var left = reader.Count(Limit); left > 0; left--)

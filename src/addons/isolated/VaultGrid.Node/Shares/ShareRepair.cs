@@ -70,7 +70,8 @@ internal sealed class ShareRepair(NodeVault vault, AdmittedOrder order, UserComm
         if (ShareHolder.Of(key.View).Concat(key.Storage.FormerHolders).Except(_everHolders).Any())
             return new Refusal(RefusalCode.StateConflict, "the repair leaves out a node that has had a share, or gives it another");
         (key.View, key.Storage) = (view, key.Storage with { FormerHolders = command.FormerHolders });
-        key.DropSessions();
+        if (!order.IsRepeated)
+            key.DropSessions();
         order.Revise();
         return default(Done);
     }
