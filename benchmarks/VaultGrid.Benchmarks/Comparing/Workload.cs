@@ -21,6 +21,7 @@ internal sealed record Workload(string Name, Func<Effort, CancellationToken, IAs
             ["Wallets/BusyChainRows.cs", "Wallets/BusyBlock.cs", "Wallets/BusyNode.cs", "Wallets/BareWatcher.cs"]
         ),
         new("batches", BatchRows.RoundsAsync, ["Signing/BatchRows.cs", "Raw/TransitRows.cs", "Raw/TransitServer.cs", .. Signing]),
+        new("dkg", GenerationRows.RoundsAsync, ["SharedKeys/GenerationRows.cs", "SharedKeys/SharedKeyGrid.cs", .. Signing]),
     ];
 
     public string Method => $"{Rounds.Method.DeclaringType}.{Rounds.Method.Name}";
