@@ -7,6 +7,12 @@ namespace VaultGrid.LoadTest;
 /// <summary>The command line.</summary>
 internal static class LoadCommand
 {
+    /// <summary>How long after Ctrl-C the process may take to end.</summary>
+    public static readonly TimeSpan EndAfterInterruption = TimeSpan.FromSeconds(100);
+
+    // A call under way may take 40 seconds more.
+    private static readonly TimeSpan CheckAfterInterruption = TimeSpan.FromSeconds(45);
+
     public static Command Root()
     {
         var root = new Command(
@@ -31,11 +37,13 @@ internal static class LoadCommand
             var mix = OperationMix.Parse(parsed.GetValue(Mix)!);
             var plan = Plan(parsed, parsed.GetValue(Exchange) is null ? mix.ToString() : "exchange");
             var output = Directory.CreateDirectory(parsed.GetValue(Output)!.FullName);
+            using var checking = new CancellationTokenSource();
+            await using var interrupted = cancellationToken.Register(() => checking.CancelAfter(CheckAfterInterruption));
             await using var calls = await CallsAsync(parsed, mix, cancellationToken);
             var stages = parsed.GetValue(FindLimit)
                 ? await LimitSearch.RunAsync(calls, plan, cancellationToken)
                 : [await new LoadRun(calls, plan).RunAsync(cancellationToken)];
-            var report = new LoadReport(stages, await calls.CheckAsync());
+            var report = new LoadReport(stages, await calls.CheckAsync(checking.Token));
             ResultFiles.Write(output, report, parsed.GetValue(Json));
             return report.Best.Succeeded > 0 && report.Payments is not { Faults.Count: > 0 } ? 0 : 1;
         }
@@ -62,8 +70,7 @@ internal static class LoadCommand
         }
 
         var asked = TargetSettings.Of(parsed);
-        var isRunning = asked.Address is not null || asked.Account is not null || (asked.OverGrains && asked.MayBeRemote);
-        var own = isRunning
+        var own = NameRunningGrid(parsed)
             ? null
             : await OwnGrid.StartAsync(parsed.GetValue(Silos), mix.Has(Operation.Pay), asked.OverGrains, cancellationToken);
         var target = new LoadTarget(own);

@@ -32,7 +32,10 @@ internal static class LoadOptions
     public static Option<bool> Json { get; } = Add<bool>("--json", "print load.json in place of the summary");
 
     public static Option<string?> Grid { get; } =
-        Add<string?>("--grid", "a running grid's relay, https://host:port [default: with --from, VAULTGRID_GRID; else a grid is started]");
+        Add<string?>(
+            "--grid",
+            "a running grid's relay, https://host:port [default: VAULTGRID_GRID once an account, key or client is named]"
+        );
 
     public static Option<bool> Grains { get; } =
         Add<bool>("--grains", "call the grains and no relay; for a running grid, set VaultGrid__GrainClient__Connection");
@@ -54,15 +57,15 @@ internal static class LoadOptions
     public static Option<string?> Asset { get; } = Add<string?>("--asset", "of the payments [default: the chain's coin]");
 
     public static Option<int?> MaxPayments { get; } =
-        Add<int?>("--max-payments", "the run ends after so many payments (1 to 1000000) [default: 10000; real money needs it]");
+        Add<int?>("--max-payments", "ends the run after so many payments and signed transfers [default: 10000; real money needs it]");
 
     public static Option<bool> RealMoney { get; } = Add<bool>("--real-money", "allow a chain that is no known test chain");
 
     public static Option<string?> ChainNode { get; } =
         Add<string?>("--chain-node", "an EVM node's URL: check there that the payee has got just what was paid");
 
-    public static Option<int> Settle { get; } =
-        Add("--settle", "seconds that the last check waits while no payment is mined (1 to 7200)", 300);
+    public static Option<int?> Settle { get; } =
+        Add<int?>("--settle", "seconds that the last check waits while no payment becomes final [default: 1800; on Bitcoin 14400]");
 
     public static Option<string?> ClientCertificate { get; } =
         Add<string?>("--client-cert", "the client's certificate [default: VAULTGRID_CLIENT_CERT]");
@@ -95,6 +98,14 @@ internal static class LoadOptions
     public static Option<string?> Anvil { get; } = Add<string?>("--anvil", "with --exchange: the chain, http://127.0.0.1:port");
 
     public static Option<string> Account { get; } = Add("--account", "with --exchange: its account on that chain", "ethereum");
+
+    /// <summary>True where an option names something that only a running grid has. Otherwise one is started.</summary>
+    public static bool NameRunningGrid(ParseResult parsed)
+    {
+        Option[] naming = [Grid, From, Key, Cluster, Admin, ClientCertificate, ClientKey, Authorities, Root, ChainNode, AllowRemote];
+        return naming.Any(option => parsed.GetResult(option) is { Implicit: false })
+            || (parsed.GetValue(Grains) && Environment.GetEnvironmentVariable(OwnGrid.ConnectionVariable) is { Length: > 0 });
+    }
 
     /// <summary>An option's number, which has to lie between 1 and <paramref name="most"/>.</summary>
     public static int InRange(Option option, int given, int most) =>

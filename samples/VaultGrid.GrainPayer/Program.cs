@@ -1,3 +1,6 @@
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
 using VaultGrid;
 using VaultGrid.Client;
 using VaultGrid.Client.Hosting;
@@ -5,13 +8,17 @@ using VaultGrid.Client.Hosting;
 var builder = Host.CreateApplicationBuilder();
 builder.AddVaultGridGrainClient();
 builder.Services.AddVaultGrid();
+builder.Logging.AddFilter("Orleans", LogLevel.Critical);
 using var host = builder.Build();
 await host.StartAsync();
 var wallet = host.Services.GetRequiredService<IOwnCallWallet>();
+var stopping = host.Services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping;
 
-// Each line of the input is a payment: ACCOUNT ID PAYEE AMOUNT
-while (Console.ReadLine()?.Split(' ') is [var account, var id, var payee, var amount])
+// Each line of the file is a payment.
+foreach (var line in File.ReadLines(args[0]).TakeWhile(_ => !stopping.IsCancellationRequested))
 {
+    if (line.Split(' ', StringSplitOptions.RemoveEmptyEntries) is not [var account, var id, var payee, var amount])
+        throw new FormatException($"'{line}' is not ACCOUNT ID PAYEE AMOUNT");
     var order = new PaymentOrder
     {
         Id = id,
@@ -20,8 +27,8 @@ while (Console.ReadLine()?.Split(' ') is [var account, var id, var payee, var am
     };
     var paid = await wallet.PayAsync(account, order, default);
 
-    // An id is paid once, so the order is safe to repeat whatever became of it.
-    while (paid.Refusal?.Code.IsRetriable() is true)
+    // An id is paid once, so an order is safe to repeat whatever became of it, and so is the whole file.
+    while (paid.Refusal?.Code.IsRetriable() is true && !stopping.IsCancellationRequested)
     {
         await Task.Delay(TimeSpan.FromSeconds(1));
         paid = await wallet.PayAsync(account, order, default);

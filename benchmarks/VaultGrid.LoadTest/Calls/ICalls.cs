@@ -10,7 +10,7 @@ internal interface ICalls : IAsyncDisposable
     ValueTask<Call?> NextAsync(long call, CancellationToken stop);
 
     /// <summary>After the load: what has become of its payments, if it made any.</summary>
-    Task<PaymentCheck?> CheckAsync() => Task.FromResult<PaymentCheck?>(null);
+    Task<PaymentCheck?> CheckAsync(CancellationToken stop) => Task.FromResult<PaymentCheck?>(null);
 }
 
 /// <summary>A call that is ready. Only <paramref name="Make"/> is timed; it answers null for a success.</summary>

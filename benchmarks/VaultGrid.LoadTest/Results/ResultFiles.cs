@@ -16,7 +16,7 @@ internal static class ResultFiles
             ? only.Plan.ToString()
             : $"1 to {report.Stages[^1].Plan.Callers} callers, {report.Best.Plan.Mix}";
         File.WriteAllText(Path.Combine(directory.FullName, "load.json"), json + "\n");
-        File.WriteAllText(picture, LatencyPicture.Draw(title, [.. report.Stages.SelectMany(stage => stage.Seconds)]));
+        File.WriteAllText(picture, LatencyPicture.Draw(title, report.Stages));
         foreach (var line in printsJson ? [json] : Summary(report).Append(picture))
             Console.WriteLine(line);
     }
@@ -49,8 +49,9 @@ internal static class ResultFiles
                     new
                     {
                         second = number + 1,
-                        count = second.Count,
-                        milliseconds = Latencies(second),
+                        count = second.Succeeded,
+                        refused = second.Refused,
+                        milliseconds = Latencies(second.Latencies),
                     }
             ),
             stages = report.Stages.Select(stage => new
@@ -72,7 +73,8 @@ internal static class ResultFiles
         foreach (var stage in report.Stages.Count > 1 ? report.Stages : [])
         {
             var remark =
-                stage == result ? ": the most"
+                stage == result && stage == report.Stages[^1] ? ": still rising, so raise --callers"
+                : stage == result ? ": the most"
                 : stage.EndedEarly ? ", ended early"
                 : "";
             yield return $"{stage.Plan.Callers, 6} callers {PerSecond(stage.Succeeded, stage), 8}/s, {stage.Refused} refused{remark}";
@@ -84,18 +86,27 @@ internal static class ResultFiles
             yield return $"{NameOf(operation), -6} {operation.Succeeded, 8} done, {PerSecond(operation.Succeeded, result)}/s, "
                 + $"p50 {p50} p90 {p90} p99 {p99} p99.9 {p999} max {max} ms";
             foreach (var ((code, reason, detail), count) in operation.Failures)
-                yield return $"       {count, 8} refused with {code}{(reason is null ? "" : $" ({reason})")}: {detail}".TrimEnd(':', ' ');
+                yield return $"       {count, 8} refused with {code}{(reason is null ? "" : $" ({reason})")}{(detail is null ? "" : $"; the first: {detail}")}";
         }
 
         if (result.SiloMemory is { } resident)
             yield return $"silo   {resident.Before >> 20} MiB resident before, {resident.After >> 20} MiB after";
-        if (report.Payments is not var (ordered, paid, isOnChain, faults))
-            yield break;
-        yield return faults.Count == 0
-            ? $"check  {paid} of {ordered} ids are paid, each once, by {(isOnChain ? "the payee's balance on the chain" : "the wallet's word")}"
-            : $"check  FAILED for {faults.Count} of {ordered} ids";
-        foreach (var fault in faults.Take(ShownFaults))
+        foreach (var line in report.Payments is { } check ? Summary(check) : [])
+            yield return line;
+    }
+
+    private static IEnumerable<string> Summary(PaymentCheck check)
+    {
+        var source = check.OnChain ? "the payee's balance on the chain" : "the wallet's word";
+        yield return check.Faults.Count == 0
+            ? $"check  {check.Paid} ids are paid, each once, by {source}; {check.Ordered - check.Paid} were refused and are not"
+            : $"check  FAILED for {check.Faults.Count} of {check.Ordered} ids";
+        foreach (var fault in check.Faults.Take(ShownFaults))
             yield return $"       {fault}";
+        if (check.PaidUnanswered > 0)
+            yield return $"       {check.PaidUnanswered} of the paid had a refusal that leaves the outcome open, such as a lost answer";
+        if (check.SignedLate > 0)
+            yield return $"       {check.SignedLate} were left halfway and signed after the load, so later payments waited until then";
     }
 
     private static IEnumerable<OperationRecord> Used(LoadResult result) =>

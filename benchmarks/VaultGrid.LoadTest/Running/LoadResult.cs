@@ -4,13 +4,13 @@ namespace VaultGrid.LoadTest;
 /// <param name="Plan">The load.</param>
 /// <param name="Elapsed">How long it ran.</param>
 /// <param name="Operations">By kind of call.</param>
-/// <param name="Seconds">All calls that succeeded, by the second in which they ended.</param>
+/// <param name="Seconds">All calls, by the second in which they ended.</param>
 /// <param name="SiloMemory">Resident bytes of the silo before and after, where it was started here.</param>
 internal sealed record LoadResult(
     LoadPlan Plan,
     TimeSpan Elapsed,
     IReadOnlyList<OperationRecord> Operations,
-    IReadOnlyList<Histogram> Seconds,
+    IReadOnlyList<SecondRecord> Seconds,
     (long Before, long After)? SiloMemory
 )
 {

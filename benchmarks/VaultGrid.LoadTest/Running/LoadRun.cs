@@ -9,7 +9,10 @@ internal sealed class LoadRun(ICalls calls, LoadPlan plan)
     private const int MostUnderWay = 4096;
 
     private readonly OperationRecord[] _operations = [.. Enum.GetValues<Operation>().Select(operation => new OperationRecord(operation))];
-    private readonly Histogram[] _seconds = [.. Enumerable.Range(0, (int)plan.Duration.TotalSeconds + 1).Select(_ => new Histogram())];
+    private readonly SecondRecord[] _seconds =
+    [
+        .. Enumerable.Range(0, (int)plan.Duration.TotalSeconds + 1).Select(_ => new SecondRecord()),
+    ];
     private long _started;
     private long _next = -1;
     private volatile bool _isSpent;
@@ -58,7 +61,7 @@ internal sealed class LoadRun(ICalls calls, LoadPlan plan)
             var wait = TimeSpan.FromSeconds((due - Stopwatch.GetTimestamp()) / (double)Stopwatch.Frequency);
             if (wait > TimeSpan.FromMilliseconds(1))
                 await Task.Delay(wait, stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            if (stop.IsCancellationRequested)
+            if (stop.IsCancellationRequested || call / rate >= plan.Duration.TotalSeconds)
                 break;
             await underWay.WaitAsync(CancellationToken.None);
             _ = LaterAsync(call, due);
@@ -94,8 +97,7 @@ internal sealed class LoadRun(ICalls calls, LoadPlan plan)
         var refusal = await make();
         var latency = Stopwatch.GetElapsedTime(begun);
         _operations[(int)operation].Add(refusal, latency);
-        if (refusal is null)
-            _seconds[Math.Min(_seconds.Length - 1, (int)Stopwatch.GetElapsedTime(_started).TotalSeconds)].Add(latency);
+        _seconds[Math.Min(_seconds.Length - 1, (int)Stopwatch.GetElapsedTime(_started).TotalSeconds)].Add(refusal, latency);
     }
 
     private async Task TellAsync(CancellationToken stop)
@@ -113,10 +115,9 @@ internal sealed class LoadRun(ICalls calls, LoadPlan plan)
             }
 
             var last = _seconds[second];
-            var refused = _operations.Sum(operation => operation.Refused);
-            Console.Error.WriteLine(
-                $"{second + 1, 5} s  {last.Count, 6}/s  p50 {last.Percentile(0.5).TotalMilliseconds, 7:0.00} ms  p99 {last.Percentile(0.99).TotalMilliseconds, 7:0.00} ms  refused {refused}"
-            );
+            var (p50, p99) = (last.Latencies.Percentile(0.5).TotalMilliseconds, last.Latencies.Percentile(0.99).TotalMilliseconds);
+            var latencies = last.Succeeded == 0 ? "" : $"  p50 {p50, 7:0.00} ms  p99 {p99, 7:0.00} ms";
+            Console.Error.WriteLine($"{second + 1, 5} s  {last.Succeeded, 6} done {last.Refused, 6} refused{latencies}");
         }
     }
 }

@@ -34,7 +34,7 @@ internal static class LoadGuards
             CheckHost(Uri.TryCreate($"tcp://{host.Trim()}", UriKind.Absolute, out var read) ? read.IdnHost : host, mayBeRemote);
     }
 
-    public static void CheckChain(WalletAccountStatus account, TargetSettings settings, bool pays)
+    public static void CheckChain(WalletAccountStatus account, TargetSettings settings)
     {
         if (TestChains.Contains(account.Chain))
             return;
@@ -42,15 +42,15 @@ internal static class LoadGuards
             throw new UsageException(
                 $"'{account.Name}' is on {account.Chain}, whose money may be real: if you mean that, give --real-money"
             );
-        if (pays && settings.MostPayments is null)
+        if (settings.MostPayments is null)
             throw new UsageException("with --real-money, say with --max-payments how many payments the run may make");
     }
 
-    private static void CheckHost(string host, bool? mayBeRemote)
+    public static void CheckHost(string host, bool? mayBeRemote)
     {
         if (mayBeRemote is true || host == "localhost" || (IPAddress.TryParse(host, out var address) && IPAddress.IsLoopback(address)))
             return;
         var wayOut = mayBeRemote is null ? "an exchange is driven on loopback alone" : "if it is yours to load, give --allow-remote";
-        throw new UsageException($"{host} is not on this machine: {wayOut}");
+        throw new UsageException($"{host} is no loopback address: {wayOut}");
     }
 }

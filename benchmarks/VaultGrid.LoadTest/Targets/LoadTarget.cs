@@ -1,8 +1,10 @@
+using System.Data.Common;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
+using Orleans.Messaging;
 using VaultGrid.Client.Grains;
 using VaultGrid.Client.Hosting;
 
@@ -40,6 +42,8 @@ internal sealed class LoadTarget(OwnGrid? own) : IAsyncDisposable
         _host = builder.Build();
         foreach (var site in settings.OverGrains ? [] : Client.Address!.Split(','))
             _ = LoadGuards.Address(site, settings.MayBeRemote);
+        if (settings is { OverGrains: true, MayBeRemote: false })
+            await CheckGatewaysAsync();
         await _host.StartAsync(cancellationToken);
     }
 
@@ -65,6 +69,22 @@ internal sealed class LoadTarget(OwnGrid? own) : IAsyncDisposable
             .AddConsole(console => console.LogToStandardErrorThreshold = LogLevel.Trace)
             .SetMinimumLevel(LogLevel.None)
             .AddFilter(typeof(SiloPatience).FullName, LogLevel.Warning);
+    }
+
+    // A database on loopback may be a forwarded port, and list silos elsewhere.
+    private async Task CheckGatewaysAsync()
+    {
+        var list = Get<IGatewayListProvider>();
+        try
+        {
+            await list.InitializeGatewayListProvider();
+            foreach (var gateway in await list.GetGateways())
+                LoadGuards.CheckHost(gateway.IdnHost, mayBeRemote: false);
+        }
+        catch (DbException failure)
+        {
+            throw new LoadException($"the list of silos can't be read: {failure.Message}");
+        }
     }
 
     private void Configure(VaultGridOptions client)

@@ -10,6 +10,8 @@ namespace VaultGrid.LoadTest;
 /// </summary>
 internal sealed class OwnGrid(LocalVaultGrid grid) : IAsyncDisposable
 {
+    public const string ConnectionVariable = "VaultGrid__GrainClient__Connection";
+
     private const int Quorum = 2;
 
     private static readonly KeyId Key = KeyId.Parse("load");
@@ -27,6 +29,9 @@ internal sealed class OwnGrid(LocalVaultGrid grid) : IAsyncDisposable
     public static async Task<OwnGrid> StartAsync(int silos, bool pays, bool overGrains, CancellationToken cancellationToken)
     {
         Environment.SetEnvironmentVariable("Logging__LogLevel__Default", "Warning");
+
+        // A silo would refuse it as a setting that it doesn't know.
+        Environment.SetEnvironmentVariable(ConnectionVariable, null);
         var options = new LocalGridOptions
         {
             Silos = silos,

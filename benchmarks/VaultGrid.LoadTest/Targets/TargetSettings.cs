@@ -46,7 +46,7 @@ internal sealed record TargetSettings
 
     public Uri? ChainNode { get; init; }
 
-    public required TimeSpan Settle { get; init; }
+    public TimeSpan? Settle { get; init; }
 
     public static TargetSettings Of(ParseResult parsed)
     {
@@ -73,16 +73,18 @@ internal sealed record TargetSettings
             Account = parsed.GetValue(LoadOptions.From),
             Payee = parsed.GetValue(LoadOptions.To),
             Amount =
-                parsed.GetValue(LoadOptions.Amount) is { } amount && amount != PaymentOrder.All
+                parsed.GetValue(LoadOptions.Amount) is { } amount && amount.All(sign => char.IsAsciiDigit(sign) || sign == '.')
                     ? amount
-                    : throw new UsageException("--amount is a number"),
+                    : throw new UsageException("--amount is a number, such as 0.001"),
             Asset = parsed.GetValue(LoadOptions.Asset),
             MostPayments = parsed.GetValue(LoadOptions.MaxPayments) is { } most
                 ? LoadOptions.InRange(LoadOptions.MaxPayments, most, 1_000_000)
                 : null,
             MayBeRealMoney = parsed.GetValue(LoadOptions.RealMoney),
             ChainNode = parsed.GetValue(LoadOptions.ChainNode) is { } node ? LoadGuards.Address(node, mayBeRemote) : null,
-            Settle = TimeSpan.FromSeconds(LoadOptions.InRange(LoadOptions.Settle, parsed.GetValue(LoadOptions.Settle), 7200)),
+            Settle = parsed.GetValue(LoadOptions.Settle) is { } seconds
+                ? TimeSpan.FromSeconds(LoadOptions.InRange(LoadOptions.Settle, seconds, 86_400))
+                : null,
         };
     }
 

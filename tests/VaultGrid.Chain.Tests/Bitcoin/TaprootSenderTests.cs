@@ -32,6 +32,9 @@ public sealed class TaprootSenderTests
         var block = await faucet.Node.CallAsync("", "generateblock", "raw(51)", new JsonArray(Convert.ToHexString(spend.ToBytes())));
 
         Assert.StartsWith("bcrt1p", coin.To, StringComparison.Ordinal);
-        Assert.Equal([hasIndex || RegtestNode.IsCurrent ? coin.To! : ""], await client.SendersAsync($"{spend.Id}", block.GetProperty("hash").GetString()!).Value());
+        Assert.Equal(
+            [hasIndex || RegtestNode.IsCurrent ? coin.To! : ""],
+            await client.SendersAsync($"{spend.Id}", block.GetProperty("hash").GetString()!).Value()
+        );
     }
 }

@@ -22,16 +22,18 @@ public sealed class GrainPayerTests(TwoSiloGrid grid)
     public async Task The_sample_pays_each_id_once_while_the_silo_of_a_gateway_is_killed()
     {
         var (payee, silo) = (NewAddress(), grid.Local.Silos[1]);
-        var start = new ProcessStartInfo("env", grid.Program(Sample))
+        var orders = Path.Combine(grid.Local.Directory, "orders.txt");
+        await File.WriteAllLinesAsync(
+            orders,
+            Enumerable.Range(1, Payments).Select(id => $"{TwoSiloGrid.Account} grain-{id} {payee} 0.001"),
+            Cancel
+        );
+        var start = new ProcessStartInfo("env", grid.Program(Sample, orders))
         {
-            RedirectStandardInput = true,
             RedirectStandardOutput = true,
             WorkingDirectory = grid.Local.Ceremony.Directory,
         };
         using var sample = Process.Start(start)!;
-        for (var id = 1; id <= Payments; id++)
-            await sample.StandardInput.WriteLineAsync($"{TwoSiloGrid.Account} grain-{id} {payee} 0.001");
-        sample.StandardInput.Close();
 
         var told = new List<string>();
         while (await sample.StandardOutput.ReadLineAsync(Cancel) is { } line)

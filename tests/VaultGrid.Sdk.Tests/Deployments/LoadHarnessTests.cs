@@ -25,7 +25,7 @@ public sealed class LoadHarnessTests(TwoSiloGrid grid) : IDisposable
         var (ordered, paid) = (Payments(result, "ordered"), Payments(result, "paid"));
         Assert.InRange(paid, 1, Math.Min(ordered, 12));
         Assert.Equal((ulong)paid * 10_000_000_000_000, await grid.BalanceAsync(_payee));
-        Assert.Contains("<polyline", await File.ReadAllTextAsync(Path.Combine(_output, "load.svg"), Cancel), StringComparison.Ordinal);
+        Assert.Contains("<path", await File.ReadAllTextAsync(Path.Combine(_output, "load.svg"), Cancel), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -42,9 +42,27 @@ public sealed class LoadHarnessTests(TwoSiloGrid grid) : IDisposable
     }
 
     [Fact]
+    public async Task It_fails_where_a_payment_reverts()
+    {
+        var chain = grid.Local.Chain!;
+        await chain.CallAsync("evm_setIntervalMining", 0);
+        var running = RunAsync($"{Paying} --to {_payee} --max-payments 1");
+        await Wait.ForAsync("a payment", async () => running.IsCompleted || await IsPendingAsync() ? "sent" : null);
+        await chain.CallAsync("anvil_setCode", _payee, "0x5f5ffd");
+        await chain.CallAsync("evm_setIntervalMining", 1);
+
+        var result = await running;
+
+        Assert.True(result.ExitCode == 1 && result.Output.Contains("is reverted", StringComparison.Ordinal), result.Output + result.Error);
+
+        async Task<bool> IsPendingAsync() =>
+            $"{await chain.CallAsync("txpool_content")}".Contains(_payee, StringComparison.OrdinalIgnoreCase);
+    }
+
+    [Fact]
     public async Task It_signs_under_rules_by_own_calls_and_with_approvals_and_tells_refusals_by_reason()
     {
-        var signing = $"--mix sign=1 --from {TwoSiloGrid.Account} --real-money --callers 1 --duration 1";
+        var signing = $"--mix sign=1 --from {TwoSiloGrid.Account} --real-money --max-payments 20 --callers 1 --duration 1";
         var admins = grid.Local.Ceremony.Admins.Select(admin => $" --admin {admin.CertificateFile},{admin.KeyFile}").ToList();
 
         var own = await RunAsync(signing);
@@ -53,7 +71,7 @@ public sealed class LoadHarnessTests(TwoSiloGrid grid) : IDisposable
 
         Assert.All([own, approved], result => Assert.True(result.ExitCode == 0, result.Output + result.Error));
         Assert.Equal(1, refused.ExitCode);
-        Assert.Matches(@"\d+ refused with \w+\.\w+.*: ", refused.Output);
+        Assert.Matches(@"\d+ refused with \w+\.\w+.*; the first: ", refused.Output);
     }
 
     // 0.0.0.0 is no loopback address by its name, and a call that got past the guard would still stay on this machine.
@@ -62,7 +80,9 @@ public sealed class LoadHarnessTests(TwoSiloGrid grid) : IDisposable
     [InlineData("--grid https://127.0.0.1:1,https://0.0.0.0:1", "give --allow-remote")]
     [InlineData("--mix pay=1 --from hot", "give --real-money")]
     [InlineData("--mix sign=1 --from hot", "give --real-money")]
-    [InlineData("--mix pay=1 --from hot --real-money", "--max-payments")]
+    [InlineData("--mix sign=1 --key hot", "give --real-money")]
+    [InlineData("--mix sign=1 --from hot --real-money", "--max-payments")]
+    [InlineData("--mix pay=1 --from hot --amount \tall", "--amount is a number")]
     [InlineData("--mix pay=1 --from hot --real-money --max-payments 1", "--to")]
     public async Task It_loads_no_other_host_and_spends_no_real_money_unasked(string options, string message)
     {

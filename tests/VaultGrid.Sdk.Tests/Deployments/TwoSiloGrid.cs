@@ -2,7 +2,7 @@ using VaultGrid.Crypto.Ethereum;
 
 namespace VaultGrid.Sdk.Tests;
 
-/// <summary>A user's deployment: two silos on PostgreSQL, a shared ECDSA key under rules, and a chain that is no known test chain.</summary>
+/// <summary>A user's deployment: two silos on PostgreSQL, a shared ECDSA key under rules, and no known test chain.</summary>
 public sealed class TwoSiloGrid : ProcessGrid, IAsyncLifetime
 {
     public const string Account = "hot";

@@ -50,6 +50,26 @@ public sealed class HostTests(WalletGrid grid) : IDisposable
     }
 
     [Fact]
+    public async Task A_grain_client_turns_a_flood_of_orders_away_and_leaves_no_payment_halfway()
+    {
+        var account = (await grid.OpenAsync()).Name;
+        using var host = grid.NewGrainClientHost((Section + "Retries", "0")).Build();
+        await host.StartAsync(Cancel);
+        var wallet = host.Services.GetRequiredService<IOwnCallWallet>();
+        await wallet.PayAsync(account, Order("first", "0.01"), Cancel).Must();
+
+        var codes = await Task.WhenAll(
+            Enumerable.Range(0, 200).Select(id => wallet.PayAsync(account, Order($"flood-{id}", "0.01"), Cancel).Code())
+        );
+
+        Assert.Equal([RefusalCode.GridOverloaded], codes.OfType<RefusalCode>().Distinct());
+        Assert.Empty(
+            (await Wallet(host).ListPaymentsAsync(account, new PaymentQuery { State = PaymentStates.Unsigned }, Cancel).Must()).Items
+        );
+        await host.StopAsync(Cancel);
+    }
+
+    [Fact]
     public async Task A_grain_client_starts_without_a_silo_and_refuses_its_calls()
     {
         using var host = grid.NewGrainClientHost(("VaultGrid:GrainClient:ClusterId", "other"), (Section + "Timeout", "00:00:00.1")).Build();

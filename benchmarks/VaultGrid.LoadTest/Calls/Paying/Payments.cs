@@ -5,17 +5,18 @@ using VaultGrid.Client.Hosting;
 namespace VaultGrid.LoadTest;
 
 /// <summary>Payments by the client's own calls, each under an id of its own. A call ends when its payment is signed and stored.</summary>
-internal sealed class Payments(LoadTarget target, string account, PaymentOrder template, PayeeBalance? balance)
+internal sealed class Payments(LoadTarget target, WalletAccountStatus account, PaymentOrder template, PayeeBalance? balance)
 {
-    private const int UsualMost = 10_000;
-
     private readonly ConcurrentQueue<OrderedPayment> _ordered = new();
     private readonly IOwnCallWallet _wallet = target.Get<IOwnCallWallet>();
-    private readonly int _most = target.Settings.MostPayments ?? UsualMost;
-    private long _count;
 
     /// <summary>A preview tells before the load whether anything could be paid.</summary>
-    public static async Task<Payments> OpenAsync(LoadTarget target, WalletAccountStatus account, CancellationToken cancellationToken)
+    public static async Task<Payments> OpenAsync(
+        LoadTarget target,
+        WalletAccountStatus account,
+        int most,
+        CancellationToken cancellationToken
+    )
     {
         var settings = target.Settings;
         var template = new PaymentOrder
@@ -27,29 +28,31 @@ internal sealed class Payments(LoadTarget target, string account, PaymentOrder t
             Purpose = "load test",
         };
         var payer = await OwnCallPayer.OpenAsync(target.Grid, target.Get<TlsIdentity>(), account.Name, cancellationToken);
-        var preview = (await payer.OrEnd($"account '{account.Name}'").PreviewAsync(template, cancellationToken)).OrEnd("a payment");
+        var preview = (await payer.OrEnd($"account '{account.Name}'").PreviewAsync(template, cancellationToken)).OrEnd(
+            $"{settings.Amount} to {template.To} (compare --amount and --to with the rules in 'vaultgrid key show')"
+        );
         var balance = settings.ChainNode is { } node ? await PayeeBalance.ReadAsync(node, account, preview, cancellationToken) : null;
-        var payments = new Payments(target, account.Name, template, balance);
         await Console.Error.WriteLineAsync(
-            $"at most {payments._most} payments of {preview.Amount} {preview.Asset} from '{account.Name}' to {preview.To}, "
+            $"at most {most} payments of {preview.Amount} {preview.Asset} from '{account.Name}' to {preview.To}, "
                 + $"each with a fee of at most {preview.FeeCeiling} {preview.Coin}; their ids begin with {template.Id}"
         );
-        return payments;
+        return new Payments(target, account, template, balance);
     }
 
-    /// <summary>Null once the run has made as many as it may.</summary>
-    public Func<Task<Failure?>>? Next()
+    public Task<PaymentCheck> CheckAsync(CancellationToken stop)
     {
-        var number = Interlocked.Increment(ref _count);
-        return number > _most ? null : () => PayAsync(template with { Id = $"{template.Id}-{number}" });
+        // Ethereum's blocks become final 32 at a time, after a quarter of an hour. Six of Bitcoin's may take hours.
+        var usual = TimeSpan.FromMinutes(account.Chain.StartsWith("bitcoin:", StringComparison.Ordinal) ? 240 : 30);
+        return new PaymentAudit(target.Grid.Wallet, _wallet, account.Name, target.Settings.Settle ?? usual, stop).RunAsync(
+            [.. _ordered],
+            balance
+        );
     }
 
-    public Task<PaymentCheck> CheckAsync() =>
-        new PaymentAudit(target.Grid.Wallet, _wallet, account, target.Settings.Settle).RunAsync([.. _ordered], balance);
-
-    private async Task<Failure?> PayAsync(PaymentOrder order)
+    public async Task<Failure?> PayAsync(long number)
     {
-        var paid = await _wallet.PayAsync(account, order, CancellationToken.None);
+        var order = template with { Id = $"{template.Id}-{number}" };
+        var paid = await _wallet.PayAsync(account.Name, order, CancellationToken.None);
         var isSigned = paid.Is(out var payment, out var refusal) && payment.State != PaymentStates.Unsigned;
         _ordered.Enqueue(new OrderedPayment(order, isSigned, refusal));
         return isSigned ? null : Failure.Of(refusal) ?? new Failure(PaymentStates.Unsigned, payment!.Reason?.Name, payment.Detail);

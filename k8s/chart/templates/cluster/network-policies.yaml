@@ -3,7 +3,7 @@
 ---
 {{ include "vaultgrid.denyAll" (printf "vaultgrid-cluster-%d" $cluster) }}
 ---
-# All silos of a grid are one trust boundary. Callers come through relays alone, and relays through the gateway.
+# All silos of a grid are one trust boundary. Only relays and named grain clients reach the gateway.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

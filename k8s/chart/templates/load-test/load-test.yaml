@@ -39,7 +39,7 @@ spec:
     spec:
       restartPolicy: Never
       # A stopped run finishes the payments that it has ordered.
-      terminationGracePeriodSeconds: 70
+      terminationGracePeriodSeconds: 110
       automountServiceAccountToken: false
       {{- include "vaultgrid.pod" . | nindent 6 }}
       containers:

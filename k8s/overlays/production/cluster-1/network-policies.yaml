@@ -8,7 +8,7 @@ spec:
   podSelector: {}
   policyTypes: [Ingress, Egress]
 ---
-# All silos of a grid are one trust boundary. Callers come through relays alone, and relays through the gateway.
+# All silos of a grid are one trust boundary. Only relays and named grain clients reach the gateway.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

@@ -153,7 +153,7 @@ public sealed record MembershipRecord
     }
 
     /// <summary>Equal where the documents are.</summary>
-    public bool Equals(MembershipRecord? other) => other is not null && Hash() == other.Hash();
+    public bool Equals(MembershipRecord? other) => ReferenceEquals(this, other) || (other is not null && Hash() == other.Hash());
 
     /// <inheritdoc/>
     public override int GetHashCode() => HashCode.Combine(Cluster, Number, Predecessor);

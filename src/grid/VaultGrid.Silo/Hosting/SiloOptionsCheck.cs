@@ -1,7 +1,6 @@
 using System.Net;
 using VaultGrid.Client.Grains;
 using VaultGrid.Enclave.Contracts;
-using VaultGrid.Relay;
 
 namespace VaultGrid.Silo.Hosting;
 

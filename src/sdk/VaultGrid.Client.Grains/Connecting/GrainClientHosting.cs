@@ -36,7 +36,9 @@ public static class GrainClientHosting
         ArgumentNullException.ThrowIfNull(builder);
         ArgumentNullException.ThrowIfNull(options);
         const string Setting = $"{GrainClientOptions.Section}:{nameof(options.Connection)}";
-        var fault = string.IsNullOrEmpty(options.Connection) ? $"set {Setting}" : DatabaseConnection.Fault(Setting, options.Connection);
+        var fault = string.IsNullOrEmpty(options.Connection)
+            ? $"set {Setting}, or the variable {Setting.Replace(":", "__", StringComparison.Ordinal)}"
+            : DatabaseConnection.Fault(Setting, options.Connection);
         if (fault is not null)
             throw new OptionsValidationException(Options.Options.DefaultName, typeof(GrainClientOptions), [fault]);
 

@@ -6,7 +6,7 @@ public sealed class GrainClientOptions
     /// <summary>The section of the configuration.</summary>
     public const string Section = "VaultGrid:GrainClient";
 
-    /// <summary>The silos' PostgreSQL database, as a connection string or URL. The relays' role will do: it reads only their list.</summary>
+    /// <summary>The silos' PostgreSQL database, as a connection string or URL. The relays' role will do.</summary>
     public string Connection { get; set; } = "";
 
     /// <summary>The silos' cluster id.</summary>

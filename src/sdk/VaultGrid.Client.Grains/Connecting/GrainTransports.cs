@@ -3,7 +3,7 @@ using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Client.Grains;
 
-/// <summary>Takes a service's calls to the grains, with the rights check, time limit and repetitions that they would have over REST.</summary>
+/// <summary>Takes a service's calls to the grains, with the rights check, time limit and repetitions of REST.</summary>
 internal sealed class GrainTransports(IGrainFactory grains, SiloConnection silos, TimeProvider time) : IDirectTransports
 {
     private readonly RightsGate _gate = new(grains, time);
@@ -15,6 +15,7 @@ internal sealed class GrainTransports(IGrainFactory grains, SiloConnection silos
         : IOperationTransport
     {
         private readonly RetryPlan _plan = new(options);
+        private readonly PaymentsUnderWay _payments = new();
 
         public async Task<Outcome<TAnswer>> SendAsync<TArguments, TAnswer>(
             Operation<TArguments, TAnswer> operation,
@@ -26,14 +27,15 @@ internal sealed class GrainTransports(IGrainFactory grains, SiloConnection silos
         {
             for (var attempt = 0; ; attempt++)
             {
-                var outcome = await TryAsync(limit => guard.SendAsync(operation, arguments, limit), cancellationToken)
-                    .ConfigureAwait(false);
+                var outcome = await _payments.WithinAsync(operation.PaymentStep, OnceAsync).ConfigureAwait(false);
                 if (outcome.Refusal is not { } refusal)
                     return outcome;
                 if (_plan.Wait(refusal, attempt, operation.Route.IsIdempotent(arguments), asked: null) is not { } wait)
                     return outcome;
                 await Task.Delay(wait, time, cancellationToken).ConfigureAwait(false);
             }
+
+            Task<Outcome<TAnswer>> OnceAsync() => TryAsync(limit => guard.SendAsync(operation, arguments, limit), cancellationToken);
         }
 
         private async Task<Outcome<T>> TryAsync<T>(Func<CancellationToken, Task<Outcome<T>>> call, CancellationToken cancellationToken)

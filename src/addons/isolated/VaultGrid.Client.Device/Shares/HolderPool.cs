@@ -17,7 +17,7 @@ internal sealed class HolderPool(DevicePlatforms platforms, Proposal proposal, R
 
     public static Refusal Of(NodeCard node, Refusal why) => why with { Detail = $"{node.Name}: {why.Detail}" };
 
-    /// <summary>Brings nodes the instruction alone, and yields their answers as they come. Those that aren't awaited are given up.</summary>
+    /// <summary>Brings nodes the instruction alone, and yields their answers as they come. The rest are given up.</summary>
     public async IAsyncEnumerable<(NodeCard Node, Outcome<byte[]> Answer)> OpenAsync(
         IEnumerable<NodeCard> nodes,
         [EnumeratorCancellation] CancellationToken cancellationToken
@@ -40,12 +40,12 @@ internal sealed class HolderPool(DevicePlatforms platforms, Proposal proposal, R
 
     public PartyIndex PartyOf(NodeCard node) => new(key.View.Holders.ToList().IndexOf(node.Identity.Id) + 1);
 
-    public void LeaveOut(NodeCard node, Refusal? why)
+    public void LeaveOut(NodeCard node, Refusal? why, bool isExcusable = true)
     {
         why ??= new Refusal(RefusalCode.SessionMismatch, "its part of the signature is wrong");
 
         // Nonces that were spent on an answer that got lost are nobody's fault, once.
-        if (why.Code != RefusalCode.SessionUnknown || !_excused.Add(node))
+        if (!isExcusable || why.Code != RefusalCode.SessionUnknown || !_excused.Add(node))
             _holders.Remove(node);
         Failure = Of(node, why);
     }

@@ -45,7 +45,7 @@ internal sealed class SharedEcdsaSigning(DevicePlatforms platforms, Proposal pro
             if (answer.Is(out var value, out var refusal) && value.Length == Hash256.Length)
                 opened[node] = new Signer(node, new Hash256(value));
             else
-                _pool.LeaveOut(node, refusal);
+                _pool.LeaveOut(node, refusal, isExcusable: false);
 
             // A holder that spoils sessions slowly would otherwise use up the instruction's life, by always opening first.
             var best = Pairs().GroupBy(pair => pair.Sum(FailuresOf)).MinBy(same => same.Key);
