@@ -14,6 +14,9 @@ public sealed class DocumentedSettingTests
     {
         var pages = Directory
             .GetFiles(Repository.PathOf("docs"), "*.md", SearchOption.AllDirectories)
+            .Concat(
+                Directory.GetDirectories(Repository.PathOf("src", "sdk")).SelectMany(package => Directory.GetFiles(package, "README.md"))
+            )
             .Select(page => WordsInCode(File.ReadAllText(page)))
             .ToList();
         var settings = Sections().SelectMany(section => Settings(section.Name, section.Type)).ToList();

@@ -1,4 +1,3 @@
-using VaultGrid.Node;
 using VaultGrid.Tunnels;
 using static VaultGrid.Remote.Tests.KeyOwner;
 

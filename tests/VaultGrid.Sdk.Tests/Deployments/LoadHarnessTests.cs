@@ -29,6 +29,17 @@ public sealed class LoadHarnessTests(TwoSiloGrid grid) : IDisposable
     }
 
     [Fact]
+    public async Task Without_an_account_or_key_it_pays_on_a_grid_of_its_own()
+    {
+        var result = await RunAsync("--mix pay=1 --max-payments 3");
+
+        Assert.True(
+            result.Output.Contains("3 ids are paid, each once, by the payee's balance", StringComparison.Ordinal),
+            result.Output + result.Error
+        );
+    }
+
+    [Fact]
     public async Task It_fails_where_the_payee_gets_more_than_was_ordered()
     {
         var running = RunAsync($"{Paying} --to {_payee} --max-payments 4 --rate 1 --chain-node {grid.Local.Chain!.Url}");
