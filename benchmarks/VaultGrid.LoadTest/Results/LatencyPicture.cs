@@ -81,9 +81,12 @@ internal static class LatencyPicture
         foreach (var stage in stages.Count > 1 ? stages : [])
         {
             Add($"<line x1=\"{X(begin):0.0}\" y1=\"{Top}\" x2=\"{X(begin):0.0}\" y2=\"{ground}\" stroke=\"#bbb\"/>");
-            Add($"<text x=\"{X(begin) + 4:0.0}\" y=\"{ground - BarHeight - 8}\">{stage.Plan.Callers} callers</text>");
+            Add($"<text x=\"{X(begin) + 4:0.0}\" y=\"{ground - BarHeight - 8}\">{stage.Plan.Callers}</text>");
             begin += stage.Seconds.Count;
         }
+
+        if (stages.Count > 1)
+            Add($"<text x=\"{Left - 6}\" y=\"{ground - BarHeight - 8}\" text-anchor=\"end\">callers</text>");
 
         Add($"<text x=\"{Left}\" y=\"38\" fill=\"{RefusedColour}\">refused</text>");
         Add($"<text x=\"{Left - 6}\" y=\"{ground - BarHeight + 10}\" text-anchor=\"end\">{most}/s</text>");

@@ -8,6 +8,9 @@ internal sealed class LoadRun(ICalls calls, LoadPlan plan)
     // An open loop against a grid that stands still would pile up calls without end.
     private const int MostUnderWay = 4096;
 
+    // A refusal comes at once: without a pause a caller would spend the run's payments on refusals within a second.
+    private static readonly TimeSpan PauseAfterRefusal = TimeSpan.FromMilliseconds(100);
+
     private readonly OperationRecord[] _operations = [.. Enum.GetValues<Operation>().Select(operation => new OperationRecord(operation))];
     private readonly SecondRecord[] _seconds =
     [
@@ -37,20 +40,17 @@ internal sealed class LoadRun(ICalls calls, LoadPlan plan)
     }
 
     private Task ClosedAsync(CancellationToken stop) =>
-        Task.WhenAll(
-            Enumerable
-                .Range(0, plan.Callers)
-                .Select(_ =>
-                    Task.Run(
-                        async () =>
-                        {
-                            while (!stop.IsCancellationRequested && !_isSpent)
-                                await CallAsync(Interlocked.Increment(ref _next), null, stop);
-                        },
-                        CancellationToken.None
-                    )
-                )
-        );
+        Task.WhenAll(Enumerable.Range(0, plan.Callers).Select(_ => Task.Run(() => KeepCallingAsync(stop), CancellationToken.None)));
+
+    private async Task KeepCallingAsync(CancellationToken stop)
+    {
+        while (!stop.IsCancellationRequested && !_isSpent)
+        {
+            var succeeded = await CallAsync(Interlocked.Increment(ref _next), null, stop);
+            if (!succeeded)
+                await Task.Delay(PauseAfterRefusal, stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+    }
 
     private async Task OpenAsync(double rate, CancellationToken stop)
     {
@@ -85,12 +85,12 @@ internal sealed class LoadRun(ICalls calls, LoadPlan plan)
     }
 
     // What is made ready is not timed, unless an open loop has to wait for it. A call that was begun is waited for: it counts.
-    private async Task CallAsync(long call, long? due, CancellationToken stop)
+    private async Task<bool> CallAsync(long call, long? due, CancellationToken stop)
     {
         if (await calls.NextAsync(call, stop) is not var (operation, make))
         {
             _isSpent |= !stop.IsCancellationRequested;
-            return;
+            return false;
         }
 
         var begun = due ?? Stopwatch.GetTimestamp();
@@ -98,6 +98,7 @@ internal sealed class LoadRun(ICalls calls, LoadPlan plan)
         var latency = Stopwatch.GetElapsedTime(begun);
         _operations[(int)operation].Add(refusal, latency);
         _seconds[Math.Min(_seconds.Length - 1, (int)Stopwatch.GetElapsedTime(_started).TotalSeconds)].Add(refusal, latency);
+        return refusal is null;
     }
 
     private async Task TellAsync(CancellationToken stop)
