@@ -34,7 +34,12 @@ foreach (var line in File.ReadLines(args[0]).TakeWhile(_ => !stopping.IsCancella
         paid = await wallet.PayAsync(account, order, default);
     }
 
-    Console.WriteLine(paid.Is(out var payment, out var refusal) ? $"{id} is {payment.State}" : $"{id} is refused: {refusal}");
+    if (paid.Is(out var payment, out var refusal))
+        Console.WriteLine($"{id} is {payment.State}");
+    else
+        Console.WriteLine(refusal.Code.IsRetriable() ? $"{id} may be paid: run the file again" : $"{id} is refused: {refusal}");
 }
 
+var wasStopped = stopping.IsCancellationRequested;
 await host.StopAsync();
+return wasStopped ? 1 : 0;

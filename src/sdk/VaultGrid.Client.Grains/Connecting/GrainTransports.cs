@@ -27,7 +27,7 @@ internal sealed class GrainTransports(IGrainFactory grains, SiloConnection silos
         {
             for (var attempt = 0; ; attempt++)
             {
-                var outcome = await _payments.WithinAsync(operation.PaymentStep, OnceAsync).ConfigureAwait(false);
+                var outcome = await _payments.WithinAsync(operation.PaymentStep, arguments, OnceAsync).ConfigureAwait(false);
                 if (outcome.Refusal is not { } refusal)
                     return outcome;
                 if (_plan.Wait(refusal, attempt, operation.Route.IsIdempotent(arguments), asked: null) is not { } wait)
