@@ -70,7 +70,10 @@ internal static class LoadCommand
         }
 
         var asked = TargetSettings.Of(parsed);
-        var own = NameRunningGrid(parsed)
+        var isRunning = NameRunningGrid(parsed);
+        if (isRunning && parsed.GetResult(Silos) is { Implicit: false })
+            throw new UsageException("--silos is for a grid that the harness starts, but other options name a running one");
+        var own = isRunning
             ? null
             : await OwnGrid.StartAsync(parsed.GetValue(Silos), mix.Has(Operation.Pay), asked.OverGrains, cancellationToken);
         var target = new LoadTarget(own);

@@ -102,9 +102,9 @@ internal static class LoadOptions
     /// <summary>True where an option names something that only a running grid has. Otherwise one is started.</summary>
     public static bool NameRunningGrid(ParseResult parsed)
     {
-        Option[] naming = [Grid, From, Key, Cluster, Admin, ClientCertificate, ClientKey, Authorities, Root, ChainNode, AllowRemote];
-        return naming.Any(option => parsed.GetResult(option) is { Implicit: false })
-            || (parsed.GetValue(Grains) && Environment.GetEnvironmentVariable(OwnGrid.ConnectionVariable) is { Length: > 0 });
+        Option[] naming = [Grid, From, Key, Cluster, Admin, ClientCertificate, ClientKey, Authorities, Root, ChainNode];
+        var hasGateways = parsed.GetValue(AllowRemote) || Environment.GetEnvironmentVariable(OwnGrid.ConnectionVariable) is { Length: > 0 };
+        return naming.Any(option => parsed.GetResult(option) is { Implicit: false }) || (parsed.GetValue(Grains) && hasGateways);
     }
 
     /// <summary>An option's number, which has to lie between 1 and <paramref name="most"/>.</summary>

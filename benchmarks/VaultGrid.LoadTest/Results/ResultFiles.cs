@@ -73,7 +73,8 @@ internal static class ResultFiles
         foreach (var stage in report.Stages.Count > 1 ? report.Stages : [])
         {
             var remark =
-                stage == result && stage == report.Stages[^1] ? ": still rising, so raise --callers"
+                stage == result && LimitSearch.IsStillRising(report.Stages) && !report.Stages[^1].EndedEarly
+                    ? ": still rising, so raise --callers"
                 : stage == result ? ": the most"
                 : stage.EndedEarly ? ", ended early"
                 : "";

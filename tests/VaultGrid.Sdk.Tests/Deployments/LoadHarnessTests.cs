@@ -90,6 +90,7 @@ public sealed class LoadHarnessTests(TwoSiloGrid grid) : IDisposable
     [InlineData("--grid https://0.0.0.0:1", "give --allow-remote")]
     [InlineData("--grid https://127.0.0.1:1,https://0.0.0.0:1", "give --allow-remote")]
     [InlineData("--mix pay=1 --from hot", "give --real-money")]
+    [InlineData("--mix pay=1 --from hot --silos 2", "--silos is for a grid that the harness starts")]
     [InlineData("--mix sign=1 --from hot", "give --real-money")]
     [InlineData("--mix sign=1 --key hot", "give --real-money")]
     [InlineData("--mix sign=1 --from hot --real-money", "--max-payments")]

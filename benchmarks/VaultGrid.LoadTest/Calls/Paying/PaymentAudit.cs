@@ -28,9 +28,22 @@ internal sealed class PaymentAudit(IWallet wallet, IOwnCallWallet payer, string 
     {
         await using var telling = new Timer(_ => Tell(), null, TimeSpan.Zero, TellEvery);
 
-        // Unsigned ones first: later nonces wait for them.
-        await Parallel.ForEachAsync(ordered.Where(one => !one.IsSigned), Some, (one, _) => FinishAsync(one));
-        await Parallel.ForEachAsync(ordered, Some, (one, _) => FollowAsync(one));
+        // In rounds, so that no stuck id keeps another from being read. Unsigned ones come first: later nonces wait for them.
+        var open = ordered.OrderBy(one => one.IsSigned).Select(one => new Followed(one)).ToList();
+        while (open.Count > 0 && !IsOutOfTime)
+        {
+            var begun = Stopwatch.GetTimestamp();
+            await Parallel.ForEachAsync(open, Some, (one, _) => FollowAsync(one));
+            open.RemoveAll(one => one.HasEnded);
+            if (open.Count > 0)
+                await Task.Delay(Pause + Stopwatch.GetElapsedTime(begun), stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+
+        foreach (var one in open)
+        {
+            var wayOut = one.IsSigned ? "" : $"; if it is unsigned, run 'vaultgrid wallet cancel {account} {one.Order.Id}'";
+            _faults.Enqueue($"{one.Order.Id} is {one.LastSeen}{wayOut}");
+        }
 
         foreach (var same in _paid.GroupBy(payment => payment.Nonce?.ToString(null, null) ?? payment.Hash).Where(same => same.Count() > 1))
             _faults.Enqueue($"{string.Join(" and ", same.Select(payment => payment.Id))} claim the same transaction or nonce");
@@ -44,72 +57,68 @@ internal sealed class PaymentAudit(IWallet wallet, IOwnCallWallet payer, string 
     // A refusal that may be repeated leaves open whether the payment is made.
     private static bool IsFinal(Refusal? refusal) => refusal?.Code.IsRetriable() is false;
 
-    private async ValueTask FinishAsync(OrderedPayment one)
+    private async ValueTask FollowAsync(Followed one)
     {
-        for (var refusal = one.Refusal; !IsOutOfTime; await Task.Delay(Pause, CancellationToken.None))
+        if (IsOutOfTime)
+            return;
+        if (!(await wallet.GetPaymentAsync(account, one.Order.Id, CancellationToken.None)).Is(out var payment, out var unread))
         {
-            var asked = await wallet.GetPaymentAsync(account, one.Order.Id, CancellationToken.None);
-            if (asked.Is(out var payment, out var unread) ? payment.State != PaymentStates.Unsigned : IsFinal(unread))
-                return;
-            if (payment is null)
-                continue;
-            if (IsFinal(refusal))
-                _ = await wallet.CancelAsync(account, one.Order.Id, new() { FreeId = true }, CancellationToken.None);
-            else if ((await payer.PayAsync(account, one.Order, CancellationToken.None)).Is(out payment, out refusal))
-            {
-                if (payment.State == PaymentStates.Unsigned)
-                    continue;
-                Interlocked.Increment(ref _signedLate);
-                Volatile.Write(ref _lastProgress, Stopwatch.GetTimestamp());
-                return;
-            }
-        }
-    }
-
-    private async ValueTask FollowAsync(OrderedPayment one)
-    {
-        var id = one.Order.Id;
-        if (stop.IsCancellationRequested)
-        {
-            _faults.Enqueue(
-                $"{id} is not checked{(one.IsSigned ? "" : $"; if it is unsigned, run 'vaultgrid wallet cancel {account} {id}'")}"
-            );
+            one.LastSeen = $"not read: {unread.Detail}";
+            if (unread.Code == RefusalCode.ResourceUnknown)
+                Judge(one, null);
             return;
         }
 
-        for (; ; await Task.Delay(Pause, CancellationToken.None))
-        {
-            var asked = await wallet.GetPaymentAsync(account, id, CancellationToken.None);
-            if (
-                asked.Is(out var payment, out var refusal)
-                    ? PaymentStates.IsEnd(payment.State)
-                    : refusal.Code == RefusalCode.ResourceUnknown
-            )
-            {
-                Judge(one, payment);
-                return;
-            }
-
-            if (!IsOutOfTime)
-                continue;
-            var wayOut = payment?.State == PaymentStates.Unsigned ? $"; run 'vaultgrid wallet cancel {account} {id}'" : "";
-            _faults.Enqueue($"{id} is still {payment?.State ?? "not found"}: {refusal?.Detail ?? payment?.Detail ?? "not final"}{wayOut}");
-            return;
-        }
+        one.LastSeen = $"still {payment.State}: {payment.Detail ?? "not final"}";
+        if (PaymentStates.IsEnd(payment.State))
+            Judge(one, payment);
+        else if (payment.State == PaymentStates.Unsigned && !one.IsSigned)
+            await FinishAsync(one);
     }
 
-    private void Judge(OrderedPayment one, PaymentStatus? payment)
+    private async Task FinishAsync(Followed one)
     {
+        if (IsFinal(one.Refusal))
+        {
+            _ = await wallet.CancelAsync(account, one.Order.Id, new() { FreeId = true }, CancellationToken.None);
+            return;
+        }
+
+        var paid = await payer.PayAsync(account, one.Order, CancellationToken.None);
+        one.Refusal = paid.Refusal;
+        if (!paid.Is(out var payment, out _) || payment.State == PaymentStates.Unsigned)
+            return;
+        one.IsSigned = true;
+        Interlocked.Increment(ref _signedLate);
+        Volatile.Write(ref _lastProgress, Stopwatch.GetTimestamp());
+    }
+
+    private void Judge(Followed one, PaymentStatus? payment)
+    {
+        one.HasEnded = true;
         Volatile.Write(ref _lastProgress, Stopwatch.GetTimestamp());
         var isPaid = payment?.State == PaymentStates.Final;
         if (isPaid)
             _paid.Enqueue(payment!);
         if (isPaid && !one.IsSigned)
             Interlocked.Increment(ref _paidUnanswered);
-        if (one.IsSigned && !isPaid)
+        if (!isPaid && (one.IsSigned || payment?.State == PaymentStates.Reverted))
             _faults.Enqueue($"{one.Order.Id} was signed, and is {payment?.State ?? "unknown to the wallet"} {payment?.Detail}".TrimEnd());
         if (isPaid && IsFinal(one.Refusal))
             _faults.Enqueue($"{one.Order.Id} was refused with {one.Refusal!.Code.Name()}, and is paid");
+    }
+
+    private sealed class Followed(OrderedPayment ordered)
+    {
+        public PaymentOrder Order => ordered.Order;
+
+        public bool IsSigned { get; set; } = ordered.IsSigned;
+
+        public Refusal? Refusal { get; set; } = ordered.Refusal;
+
+        public string LastSeen { get; set; } = "not checked";
+
+        public bool HasEnded { get; set; }
     }
 }
 
