@@ -10,6 +10,7 @@ public sealed partial class SharedMechanismTests
     [
         "KeyRing", // secret keys, which are wiped, with a quota for each peer
         "NonceCache", // batches of single-use nonces, oldest first
+        "PaymentsUnderWay", // orders that may hold a nonce, oldest first
         "RecentPayments", // detects repeated payments, and drops the lasting ones last
         "RequestStore", // mirrors files, and drops only signed requests
         "SeenRequests", // the start times of ceremonies, oldest first
@@ -18,10 +19,10 @@ public sealed partial class SharedMechanismTests
         "WrittenIds", // raises its floor to each id that it drops
     ];
 
-    // SiloConnection runs once, and WebhookDispatcher is woken by its workers.
+    // WebhookDispatcher is woken by its workers.
     [Fact]
-    public void The_grid_has_two_background_services_beside_the_job_runner() =>
-        Assert.Equal(["JobRunner", "SiloConnection", "WebhookDispatcher"], FilesWith(OwnLoop(), "src/grid/*.cs"));
+    public void The_grid_has_one_background_service_beside_the_job_runner() =>
+        Assert.Equal(["JobRunner", "WebhookDispatcher"], FilesWith(OwnLoop(), "src/grid/*.cs"));
 
     [Fact]
     public void No_cache_outside_core_and_enclave_evicts_by_hand() =>
