@@ -1,4 +1,3 @@
-using VaultGrid.Client;
 using VaultGrid.Client.Grains;
 using VaultGrid.Client.Operations;
 
