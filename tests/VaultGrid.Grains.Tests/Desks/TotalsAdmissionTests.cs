@@ -82,14 +82,15 @@ public sealed class TotalsAdmissionTests : PayingDeskTests
         await OpenPayingDeskAsync("evm+quorum-total+slow-polls");
         var asked = await AskAsync("approved", "2");
         var keeper = Desk.Estate.Enclaves[0];
-        keeper.Pause();
+        var silence = new Refusal(RefusalCode.EnclaveDetached, "no answer");
+        keeper.Intercept = (kind, answer) => kind == EnclaveCallKind.Count ? silence : answer;
         Desk.Estate.Troubles[Part.Grid].IsSet = true;
 
         await ApproveAsync(asked);
         await World.SleepAsync(30);
         Assert.Null((await GetAsync("approved")).Nonce);
 
-        keeper.Resume();
+        keeper.Intercept = null;
         await UntilAsync("approved", Final);
     }
 

@@ -86,7 +86,7 @@ public sealed class EcdsaSessionTests : IDisposable
     public void What_the_device_alone_makes_up_changes_nothing_and_a_part_comes_once()
     {
         var proposal = _holders.Signing(Transfer(0));
-        var other = new CarriedSession(proposal, Watched, _holders[1]).Until(1);
+        var other = new CarriedSession(proposal, Watched, _holders[1]).Until(3);
         var session = new CarriedSession(proposal, Watched, _holders[1]).Until(3);
         var (letters, signers) = (session.Letters, session.Signers);
         EcdsaOpening stranger = new(Party(9).Public, signers[1].Value);
