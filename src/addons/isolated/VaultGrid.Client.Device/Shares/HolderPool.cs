@@ -38,7 +38,7 @@ internal sealed class HolderPool(DevicePlatforms platforms, Proposal proposal, R
     public async Task<(NodeCard Node, Outcome<byte[]> Answer)> AskAsync(NodeCard node, byte[] round, CancellationToken cancellationToken) =>
         (node, await platforms.SendAsync(node, proposal, round, cancellationToken));
 
-    public PartyIndex PartyOf(NodeCard node) => new(key.View.Holders.ToList().IndexOf(node.Identity.Id) + 1);
+    public PartyIndex PartyOf(NodeCard node) => new(key.View.ShareOf(node.Identity.Id));
 
     public void LeaveOut(NodeCard node, Refusal? why, bool isExcusable = true)
     {

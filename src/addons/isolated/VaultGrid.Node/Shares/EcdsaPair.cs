@@ -13,7 +13,7 @@ internal sealed class EcdsaPair
     private EcdsaPair(NodeVault vault, UserKey key, Hash256 instruction, EcdsaExchange round, int place)
     {
         (_vault, _round, Place) = (vault, round, place);
-        Holders = [.. round.Signers.Select(signer => new DklsHolder(new PartyIndex(key.NumberOf(signer.Holder.Id)), signer.Holder.Id))];
+        Holders = [.. round.Signers.Select(signer => new DklsHolder(new PartyIndex(key.View.ShareOf(signer.Holder.Id)), signer.Holder.Id))];
         Participant[] signers = [.. Holders.Zip(round.Signers, (holder, signer) => new Participant(1, holder.Index.Value, signer.Value))];
         var (id, version) = (key.View.Id, key.Shared.Version);
         LinkHeader = new(LinkProtocol.Name, LinkProtocol.Version, instruction, id, version, new SessionSubject.Presign(), signers);
@@ -45,8 +45,8 @@ internal sealed class EcdsaPair
 
     public static Outcome<EcdsaPair> Of(NodeVault vault, UserKey key, Hash256 instruction, EcdsaExchange round)
     {
-        List<int> numbers = [.. round.Signers.Select(signer => key.NumberOf(signer.Holder.Id))];
-        var place = numbers.IndexOf(key.NumberOf(vault.Identity.Public.Id));
+        List<int> numbers = [.. round.Signers.Select(signer => key.View.ShareOf(signer.Holder.Id))];
+        var place = numbers.IndexOf(key.View.ShareOf(vault.Identity.Public.Id));
         return numbers is [> 0 and var first, var second] && first < second && place >= 0
             ? new EcdsaPair(vault, key, instruction, round, place)
             : new Refusal(RefusalCode.SessionMismatch, "the signers are not this node and another holder, in the order of their shares");

@@ -52,11 +52,8 @@ internal sealed class UserKey(KeyView view, SecretBytes secret, byte[] ceremony)
             buffer.Public(new WireWriter().Put(View)).Secret(Secret).Public(new WireWriter().Bytes(Ceremony).U32(Since).Optional(Rules))
         );
 
-    /// <summary>The number of a node's share; 0 for a node that has none.</summary>
-    public int NumberOf(Hash256 node) => View.Holders.ToList().IndexOf(node) + 1;
-
     /// <summary>A copy of the share that this node holds.</summary>
-    public KeyShare ShareAt(Hash256 node) => KeyShare.Of(new PartyIndex(NumberOf(node)), Shared, Secret.Clone()).Value;
+    public KeyShare ShareAt(Hash256 node) => KeyShare.Of(new PartyIndex(View.ShareOf(node)), Shared, Secret.Clone()).Value;
 
     public void DropSessions()
     {

@@ -6,6 +6,9 @@ public static class ShareSchemes
     /// <summary>True for a key in shares that signs by <see cref="EcdsaExchange"/>s.</summary>
     public static bool IsSharedEcdsa(this KeyView key) => key is { IsShared: true, Algorithm: SigningAlgorithm.EcdsaSecp256k1 };
 
+    /// <summary>The number of a node's share; 0 for a node that has none.</summary>
+    public static int ShareOf(this KeyView key, Hash256 node) => key.Holders.ToList().IndexOf(node) + 1;
+
     /// <summary>Why no such key is made: it could take funds and never sign.</summary>
     public static Refusal? Misfit(SigningAlgorithm algorithm, int signers) =>
         algorithm switch
