@@ -56,6 +56,30 @@ public sealed class SendingTests(WalletSite site) : WalletTests(site)
     }
 
     [Fact]
+    public async Task Callers_do_not_outrun_a_node_that_takes_one_transaction_at_a_time()
+    {
+        const int Callers = 8,
+            Each = 25;
+        using var key = PrivateKey.Generate();
+        using var node = new SemaphoreSlim(1);
+        var (account, taken) = (await OpenOwnAsync(key), 0);
+        await Site.Chain.AutomineAsync(false);
+        Site.Node.On(Send, async call =>
+        {
+            await node.WaitAsync(Cancellation);
+            await Task.Delay(TimeSpan.FromMilliseconds(40), TestClock.Current, Cancellation);
+            taken++;
+            node.Release();
+            await call.PassAsync();
+        });
+
+        await Task.WhenAll(Enumerable.Range(0, Callers).Select(caller => PayAsync(account, key, caller * Each, Each)));
+
+        Assert.InRange((Callers * Each) - taken, 0, 64 + Callers);
+        await account.UntilAsync($"p{(Callers * Each) - 1}", Final);
+    }
+
+    [Fact]
     public async Task Payments_in_blocks_leave_room_for_new_ones_before_they_are_final()
     {
         using var key = PrivateKey.Generate();

@@ -22,7 +22,10 @@ internal sealed partial class PaymentSending(
     // Transactions are broadcast in parallel only to nodes slower than this, because some nodes strand one that arrives out of order.
     private static readonly TimeSpan SlowNodeLatency = TimeSpan.FromMilliseconds(10);
 
-    // How long a caller waits for the result of its broadcast, if few transactions are queued.
+    // Signatures are made side by side and broadcast in turn, so callers who never waited would outrun the broadcasts.
+    private const int Backlog = Few * MostAtOnce;
+
+    // The longest that a caller waits for the result of its broadcast, or for a backlog to shrink.
     private static readonly TimeSpan CallerTimeout = TimeSpan.FromSeconds(2);
 
     private readonly Dictionary<string, (long At, int Times)> _tried = [];
@@ -31,22 +34,24 @@ internal sealed partial class PaymentSending(
     private readonly SharedCall _sending = new();
     private TimeSpan? _lowestLatency;
 
-    /// <summary>Starts broadcasting the new transactions. Waits briefly for the result, unless the queue is long.</summary>
+    /// <summary>Starts broadcasting the new transactions. Waits briefly: for the result if few are queued, and while there is a backlog.</summary>
     public async Task SendAsync()
     {
         if (Unsent() is not [_, ..] unsent)
             return;
         var sending = _sending.RunAsync(SendAllAsync, Freshness.InFlight);
-        if (unsent.Count <= Few)
-            await UntilTriedAsync().EndsWithinAsync(CallerTimeout, time, CancellationToken.None);
+        if (unsent.Count is <= Few or > Backlog)
+            await WaitAsync().EndsWithinAsync(CallerTimeout, time, CancellationToken.None);
         if (sending.IsCompleted)
             await sending;
 
-        async Task UntilTriedAsync()
+        async Task WaitAsync()
         {
-            while (!sending.IsCompleted && Unsent().Select(TransactionHashOf).Intersect(unsent.Select(TransactionHashOf)).Any())
+            while (!sending.IsCompleted && (unsent.Count <= Few ? IsAnyUntried() : state.Open.Count(IsUnsent) > Backlog))
                 await _progress.Task;
         }
+
+        bool IsAnyUntried() => Unsent().Select(TransactionHashOf).Intersect(unsent.Select(TransactionHashOf)).Any();
     }
 
     /// <summary>Appends to the ledger a transaction that was mined before the wallet sent it, as when its signer sent it.</summary>
