@@ -101,7 +101,7 @@ public sealed class PayingGrid : IAsyncDisposable
         options = options with
         {
             Postgres = options.Inside is null,
-            Chain = new LocalChainOptions { BlockTime = TimeSpan.FromSeconds(1) },
+            Chain = new LocalChainOptions { BlockTime = TimeSpan.FromSeconds(1), MinesAtOnce = false },
             StepTimeout = TimeSpan.FromMinutes(2),
             Settings = new Dictionary<string, string>(options.Settings)
             {
@@ -111,11 +111,7 @@ public sealed class PayingGrid : IAsyncDisposable
             },
         };
         Local = await LocalVaultGrid.BringUpAsync(options, null, TimeProvider.System, cancellationToken);
-
-        // Anvil would also mine a block for each transaction.
-        await Chain.CallAsync("evm_setIntervalMining", 1);
-        var pins = new GridPins(GridPins.Open(Local.Ceremony.PinsFile).Value.Current);
-        Verifier = new GridVerifier(Local.Client, pins, new(Local.Ceremony.Trusted()), TimeProvider.System);
+        Verifier = Local.NewVerifier();
 
         Inbox = _receiver.Open("payments");
         var webhook = new NewWebhook

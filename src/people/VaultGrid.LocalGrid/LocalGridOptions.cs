@@ -56,6 +56,10 @@ public sealed record LocalGridOptions
     /// <value>Copied.</value>
     public KeyCustody Custody { get; init; } = KeyCustody.Copied;
 
+    /// <summary>Whether a shared key gets <see cref="FirstDayRules"/>, which need <see cref="Chain"/>.</summary>
+    /// <value>No: the quorum approves whatever the enclaves can read, and nothing is paid without it.</value>
+    public bool HasFirstDayRules { get; init; }
+
     /// <summary>What the enclaves rest on; they are provisioned on nothing else.</summary>
     /// <value>Software.</value>
     public LocalAdapter Adapter { get; init; } = LocalAdapter.Software;

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using VaultGrid.Chain;
+using VaultGrid.Chain.Evm;
 using VaultGrid.Crypto.Ethereum;
 
 namespace VaultGrid.LocalGrid;
@@ -52,6 +53,17 @@ public sealed partial class LocalVaultGrid
         // Until it is in a final block, the money would be unexplained in books that begin.
         await chain.MineAsync(3, cancellationToken).ConfigureAwait(false);
         return account;
+    }
+
+    /// <summary>Gives a customer a deposit address, and has the customer pay so many ETH to it. Answers the address.</summary>
+    public async Task<string> DepositAsync(string account, string customer, string ether, CancellationToken cancellationToken)
+    {
+        var chain = Chain ?? throw new InvalidOperationException("The grid has no chain of its own.");
+        var given = await Client.Wallet.GetAddressesAsync(account, [customer], NewVerifier(), cancellationToken).ConfigureAwait(false);
+        var address = Steps.Done(given, $"the address of {customer}")[0].Address;
+        var transfer = new EvmCall(EthereumAddress.Parse(address).Value) { Value = chain.Settings().Assets()[0].ParseAmount(ether).Value };
+        await chain.TransactAsync(transfer, cancellationToken).ConfigureAwait(false);
+        return address;
     }
 
     private async Task StartChainAsync(LocalChainOptions options, CancellationToken cancellationToken)

@@ -188,6 +188,10 @@ public sealed partial class LocalVaultGrid
     /// <summary>A further client of the relay under the same certificate, for instance one that makes no second attempts.</summary>
     public VaultGridClient NewClient(int retries) => Connect(Identity, retries);
 
+    /// <summary>Verifies the grid's answers by its client's pins, and leaves their file as it is.</summary>
+    public GridVerifier NewVerifier() =>
+        new(Client, new GridPins(GridPins.Open(Ceremony.PinsFile).Value.Current), new KnownAuthorities(Ceremony.Trusted()), _time);
+
     /// <summary>The use of shared keys through some door, under the local client's certificate.</summary>
     public SharedKeyCaller NewCaller(ISharedKeyGrid door) => new(door, Identity, new KnownAuthorities(Ceremony.Trusted()), _time);
 

@@ -80,8 +80,7 @@ public sealed class FaultyProviderTests(ITestOutputHelper output) : IAsyncLifeti
             Path = "m/44/60/0/0/0",
         };
         await ExchangeSite.AskAsync(() => Wallet.OpenAccountAsync(opening, Token));
-        var pins = new GridPins(GridPins.Open(_grid.Ceremony.PinsFile).Value.Current);
-        var verifier = new GridVerifier(_grid.Client, pins, new(_grid.Ceremony.Trusted()), TimeProvider.System);
+        var verifier = _grid.NewVerifier();
         chain.Misbehave(await ExchangeSite.AskAsync(() => Wallet.GetAddressesAsync(chain.Name, Customers, verifier, Token)));
         for (var round = 0; round < (Soak.IsOn ? 60 : 10); round++)
         {
@@ -104,15 +103,22 @@ public sealed class FaultyProviderTests(ITestOutputHelper output) : IAsyncLifeti
             ExchangeSite.Patience,
             TimeSpan.FromMilliseconds(500)
         );
-        Assert.Equal(chain.Paid, await CreditedAsync(chain, DepositStates.Final));
+        var credited = await CreditedAsync(chain, DepositStates.Final);
+        var wrong = chain.Paid.Except(credited).Select(paid => $"{paid.Key} got {paid.Value}, not {credited.GetValueOrDefault(paid.Key)}");
+        if (wrong.Any() || credited.Count != chain.Paid.Count)
+            Assert.Fail($"{chain.Name}: {string.Join('\n', [.. wrong, .. (await DepositsAsync(chain, state: null)).Select(Line)])}");
+
+        static string Line(DepositStatus one) => $"{one.Block} {one.Position} {one.State} {one.Address} {one.Amount} {one.Asset}";
     }
+
+    private Task<List<DepositStatus>> DepositsAsync(ProvidedChain chain, string? state) =>
+        ExchangeSite.AskAsync(() =>
+            Listing.AllAsync(page => Wallet.ListDepositsAsync(chain.Name, page, Token), new DepositQuery { State = state })
+        );
 
     private async Task<Dictionary<(string Address, string Asset), BigInteger>> CreditedAsync(ProvidedChain chain, string? state)
     {
-        var deposits = await ExchangeSite.AskAsync(() =>
-            Listing.AllAsync(page => Wallet.ListDepositsAsync(chain.Name, page, Token), new DepositQuery { State = state })
-        );
-        return deposits
+        return (await DepositsAsync(chain, state))
             .Where(deposit => deposit.State != DepositStates.Lost)
             .AggregateBy(
                 deposit => (deposit.Address, deposit.Contract is null ? "coin" : deposit.Asset),

@@ -31,7 +31,9 @@ internal static class Anvil
             "128",
         ];
         if (options.BlockTime is { } time)
-            arguments.AddRange("--block-time", FormattableString.Invariant($"{time.TotalSeconds}"), "--mixed-mining");
+            arguments.AddRange("--block-time", FormattableString.Invariant($"{time.TotalSeconds}"));
+        if (options is { BlockTime: not null, MinesAtOnce: true })
+            arguments.Add("--mixed-mining");
         if (options.KeepsState)
             arguments.AddRange("--state", Path.Combine(directory, "chain.json"), "--state-interval", "60");
         if (options.Hardfork is { } fork)

@@ -15,6 +15,11 @@ public sealed record LocalChainOptions
     public TimeSpan? BlockTime { get; init; }
 
     /// <summary>
+    /// False to mine only at each <see cref="BlockTime"/>, as public chains do. A block for each transaction limits anvil's rate.
+    /// </summary>
+    public bool MinesAtOnce { get; init; } = true;
+
+    /// <summary>
     /// True to save the chain in its directory, each minute and when it stops, and to go on from there at the next start.
     /// </summary>
     public bool KeepsState { get; init; }
