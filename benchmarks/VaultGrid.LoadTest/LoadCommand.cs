@@ -36,10 +36,13 @@ internal static class LoadCommand
         {
             var mix = OperationMix.Parse(parsed.GetValue(Mix)!);
             var plan = Plan(parsed, parsed.GetValue(Exchange) is null ? mix.ToString() : "exchange");
+            var warmUp = parsed.GetValue(WarmUp) is { } seconds ? plan with { Duration = Seconds(WarmUp, seconds), IsWarmUp = true } : null;
             var output = Directory.CreateDirectory(parsed.GetValue(Output)!.FullName);
             using var checking = new CancellationTokenSource();
             await using var interrupted = cancellationToken.Register(() => checking.CancelAfter(CheckAfterInterruption));
             await using var calls = await CallsAsync(parsed, mix, cancellationToken);
+            if (warmUp is not null)
+                await new LoadRun(calls, warmUp).RunAsync(cancellationToken);
             var stages = parsed.GetValue(FindLimit)
                 ? await LimitSearch.RunAsync(calls, plan, cancellationToken)
                 : [await new LoadRun(calls, plan).RunAsync(cancellationToken)];
@@ -97,6 +100,8 @@ internal static class LoadCommand
         if (rate is not null && findsLimit)
             throw new UsageException("give --rate or --find-limit, not both");
         var callers = InRange(Callers, parsed.GetValue(Callers) ?? (findsLimit ? 256 : 16), 4096);
-        return new LoadPlan(callers, rate, TimeSpan.FromSeconds(InRange(Duration, parsed.GetValue(Duration), 3600)), mix);
+        return new LoadPlan(callers, rate, Seconds(Duration, parsed.GetValue(Duration)), mix);
     }
+
+    private static TimeSpan Seconds(Option option, int given) => TimeSpan.FromSeconds(InRange(option, given, 3600));
 }

@@ -26,6 +26,9 @@ internal static class LoadOptions
 
     public static Option<int> Duration { get; } = Add("--duration", "seconds (1 to 3600)", 30);
 
+    public static Option<int?> WarmUp { get; } =
+        Add<int?>("--warm-up", "seconds of the same load before those, left out of the figures: new processes need a minute to get fast");
+
     public static Option<DirectoryInfo> Output { get; } =
         Add("--output", "where load.json and load.svg go", new DirectoryInfo("artifacts/load"));
 

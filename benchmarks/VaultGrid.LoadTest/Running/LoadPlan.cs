@@ -7,6 +7,8 @@ namespace VaultGrid.LoadTest;
 /// <param name="Mix">Which calls.</param>
 internal sealed record LoadPlan(int Callers, double? Rate, TimeSpan Duration, string Mix)
 {
+    public bool IsWarmUp { get; init; }
+
     public override string ToString() =>
         Rate is { } rate ? $"open loop, {rate:0.##} calls/s, {Mix}" : $"closed loop, {Callers} callers, {Mix}";
 }

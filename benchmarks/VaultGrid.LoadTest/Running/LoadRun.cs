@@ -23,7 +23,7 @@ internal sealed class LoadRun(ICalls calls, LoadPlan plan)
     public async Task<LoadResult> RunAsync(CancellationToken cancellationToken)
     {
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        Console.Error.WriteLine($"{plan}, {plan.Duration.TotalSeconds:0} s");
+        Console.Error.WriteLine($"{(plan.IsWarmUp ? "warm-up: " : "")}{plan}, {plan.Duration.TotalSeconds:0} s");
         var before = calls.SiloMemory;
         _started = Stopwatch.GetTimestamp();
         ending.CancelAfter(plan.Duration);

@@ -36,7 +36,7 @@ internal sealed class OwnGrid(LocalVaultGrid grid) : IAsyncDisposable
         {
             Silos = silos,
             Postgres = pays || overGrains,
-            Chain = pays ? new() { BlockTime = TimeSpan.FromSeconds(1) } : null,
+            Chain = pays ? new() { BlockTime = TimeSpan.FromSeconds(1), MinesAtOnce = false } : null,
             OneCallerForMany = true,
             StepTimeout = TimeSpan.FromMinutes(2),
             Progress = new Lines(),

@@ -29,6 +29,14 @@ public sealed class LoadHarnessTests(TwoSiloGrid grid) : IDisposable
     }
 
     [Fact]
+    public async Task Payments_of_the_warm_up_are_bounded_and_checked_but_not_measured()
+    {
+        var result = await RunAsync($"{Paying} --to {_payee} --max-payments 100 --rate 2 --warm-up 2 --duration 1");
+
+        Assert.Matches(@"pay +2 done(?s:.*)check +6 ids are paid", result.Output);
+    }
+
+    [Fact]
     public async Task Without_an_account_or_key_it_pays_on_a_grid_of_its_own()
     {
         var result = await RunAsync("--mix pay=1 --max-payments 3");
