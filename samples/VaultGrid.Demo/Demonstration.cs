@@ -1,10 +1,9 @@
-using System.Globalization;
 using VaultGrid.Crypto.Ethereum;
 
 namespace VaultGrid.Demo;
 
 /// <summary>
-/// The acts in their order. Everything goes through the relay with mutual TLS, or, where a hostile silo is played, through an enclave's own
+/// The main job, and then the five systems. Everything goes through the relay with mutual TLS, or, where a hostile silo is played, through an enclave's own
 /// socket.
 /// </summary>
 internal static class Demonstration
@@ -13,7 +12,7 @@ internal static class Demonstration
     private const int Nodes = 3;
     private const int SmallClusters = 2;
 
-    public static async Task<int> RunAsync(FileInfo transactionFile, FileInfo output, CancellationToken cancellationToken)
+    public static async Task<int> RunAsync(FileInfo transactionFile, FileInfo output, Chapter? only, CancellationToken cancellationToken)
     {
         // A dozen processes that live for half a minute: compiling their code a second and third time, and better, would take longer than
         // all they do.
@@ -30,10 +29,7 @@ internal static class Demonstration
                     $"{transactionFile}"
                 )
                 .Transaction;
-            narrator.Say(
-                $"VaultGrid: {Clusters} clusters of {Nodes} nodes on this machine, and {SmallClusters} of one; each node an enclave process of its own"
-            );
-            narrator.Act("Certificates: a Root CA, the CAs under it, three administrators of whom two must approve");
+            narrator.Act("VaultGrid on this machine, with a local chain and play money");
             var options = new LocalGridOptions
             {
                 Clusters = Clusters,
@@ -43,6 +39,7 @@ internal static class Demonstration
                 Progress = narrator,
                 Between = (node, socket) => node == SharedKeyAct.Liar ? socket + ".d" : socket,
                 Chain = new(),
+                HasFirstDayRules = true,
 
                 // No network lies between these nodes: one that says nothing for so long is dead. And few signatures are to come.
                 Settings = new Dictionary<string, string>
@@ -56,30 +53,19 @@ internal static class Demonstration
                 },
             };
             await using var grid = LocalVaultGrid.Prepare(options, TimeProvider.System);
-            narrator.Done($"{grid.Ceremony.Trusted().Authorities.Length} CAs, each with its revocation list; keys encrypted on disk");
-
             var liar = grid.Node(SharedKeyAct.Liar);
             await using var door = new LyingDoor(liar.Door, liar.Socket);
-            var stage = new Stage(grid, narrator, new DemoRecord(), transaction, cancellationToken);
-            await GridAct.PlayAsync(stage);
-            await RefusalAct.PlayAsync(stage);
-            await SigningAct.PlayAsync(stage);
-            await DeviceAct.PlayAsync(stage);
-            await FailureAct.PlayAsync(stage);
-            await ThresholdAct.PlayAsync(stage);
-            await TrustAct.PlayAsync(stage);
-            await SharedKeyAct.PlayAsync(stage, door);
-            await SharedEcdsaAct.PlayAsync(stage, door);
-            if (OperatingSystem.IsLinux())
-                await RemoteAct.PlayAsync(narrator, transaction);
-            await PaymentAct.PlayAsync(stage);
+            var stage = new Stage(grid, narrator, new DemoRecord(), transaction, door, cancellationToken);
+            await narrator.BrieflyAsync(
+                () => GridAct.PlayAsync(stage),
+                $"{grid.Nodes.Count} nodes are up, each an enclave process; 2 of 3 administrators must approve"
+            );
+            await (only is null ? PlayAllAsync(stage) : PlayAtLengthAsync(stage, only));
             await stage.Record.WriteAsync(output, grid, cancellationToken);
 
-            narrator.Blank();
-            narrator.Say(
-                $"{stage.Record.Signatures} signatures, {stage.Record.Refusals} refusals, all as they should be, in {narrator.Elapsed.TotalSeconds.ToString("0.0", CultureInfo.InvariantCulture)} s"
-            );
+            narrator.Act($"{stage.Record.Signatures} signatures and {stage.Record.Refusals} refusals, all as they should be");
             narrator.Say($"everything to check them with: {Path.GetRelativePath(Environment.CurrentDirectory, output.FullName)}");
+            narrator.Say("next: 'make up' starts a desk that you can click through");
             return 0;
         }
         catch (Exception fault)
@@ -88,5 +74,22 @@ internal static class Demonstration
             narrator.Failed(fault is OperationCanceledException && cancellationToken.IsCancellationRequested ? "stopped" : fault.Message);
             return 1;
         }
+    }
+
+    private static async Task PlayAllAsync(Stage stage)
+    {
+        await PaymentAct.PlayAsync(stage);
+        foreach (var chapter in Chapter.All)
+        {
+            stage.Narrator.Act($"{chapter.Title}; at length with ONLY={chapter.Name}");
+            foreach (var scene in chapter.Scenes)
+                await stage.Narrator.BrieflyAsync(() => scene.PlayAsync(stage), scene.Summary);
+        }
+    }
+
+    private static async Task PlayAtLengthAsync(Stage stage, Chapter chapter)
+    {
+        foreach (var scene in chapter.Scenes)
+            await scene.PlayAsync(stage);
     }
 }

@@ -1,10 +1,6 @@
 using System.CommandLine;
 using VaultGrid.Demo;
 
-// Its processes live for seconds: code that is compiled a second time, and better, must run often to pay for that. (A hexadecimal number.)
-Environment.SetEnvironmentVariable("DOTNET_TieredPGO", "0");
-Environment.SetEnvironmentVariable("DOTNET_TC_CallCountThreshold", "1F4");
-
 var transaction = new Option<FileInfo>("--transaction")
 {
     Description = "the Ethereum transaction to sign",
@@ -17,13 +13,21 @@ var output = new Option<FileInfo>("--out")
     HelpName = "FILE",
     DefaultValueFactory = _ => new FileInfo("artifacts/demo.json"),
 };
-var root = new RootCommand("Brings up three clusters of three nodes on this machine and shows what they sign and what they refuse.")
+var only = new Option<string?>("--only") { Description = "show this system alone, and at length" };
+only.AcceptOnlyFromAmong([.. Chapter.All.Select(chapter => chapter.Name)]);
+var root = new RootCommand("Starts a grid on this machine, pays from a shared key, and shows the five systems that VaultGrid is made of.")
 {
     transaction,
     output,
+    only,
 };
 root.SetAction(
     (parsed, cancellationToken) =>
-        Demonstration.RunAsync(parsed.GetRequiredValue(transaction), parsed.GetRequiredValue(output), cancellationToken)
+        Demonstration.RunAsync(
+            parsed.GetRequiredValue(transaction),
+            parsed.GetRequiredValue(output),
+            Chapter.All.FirstOrDefault(chapter => chapter.Name == parsed.GetValue(only)),
+            cancellationToken
+        )
 );
 return await root.Parse(args).InvokeAsync(new InvocationConfiguration { ProcessTerminationTimeout = TimeSpan.FromSeconds(15) });

@@ -2,12 +2,13 @@ using VaultGrid.Crypto.Ethereum;
 
 namespace VaultGrid.Demo;
 
-/// <summary>What all acts share: the grid, the narrator, the record, the transaction.</summary>
+/// <summary>What all acts share: the grid, the narrator, the record, the transaction, and the way to make a node lie.</summary>
 internal sealed record Stage(
     LocalVaultGrid Grid,
     Narrator Narrator,
     DemoRecord Record,
     EthereumTransaction Transaction,
+    LyingDoor Door,
     CancellationToken Cancellation
 )
 {
@@ -64,8 +65,8 @@ internal sealed record Stage(
         }
     }
 
-    /// <summary>Something that has to be refused, with this code.</summary>
-    public void Refused<T>(string what, Outcome<T> outcome, RefusalCode expected)
+    /// <summary>Something that has to be refused, with this code. In brief, the refusal's detail is not told.</summary>
+    public void Refused<T>(string what, Outcome<T> outcome, RefusalCode expected, bool isBrief = false)
         where T : notnull
     {
         if (outcome.Is(out _, out var refusal))
@@ -73,7 +74,7 @@ internal sealed record Stage(
         if (refusal.Code != expected)
             throw new DemonstrationFailedException($"{what}: refused as {refusal}, expected {expected.Name()}");
         Record.Refuse(what, refusal);
-        Narrator.Refused(what, $"{refusal.Code.Name()} ({refusal.Detail})");
+        Narrator.Refused(what, isBrief ? refusal.Code.Name() : $"{refusal.Code.Name()} ({refusal.Detail})");
     }
 
     /// <summary>Has an administrator's request carried out that may not be refused.</summary>

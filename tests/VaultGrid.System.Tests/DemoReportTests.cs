@@ -64,7 +64,27 @@ public sealed class DemoReportTests(DemoRun demo)
             .Where(entry => entry.GetProperty("kind").GetString() == "shared-ecdsa")
             .Select(entry => string.Join(' ', entry.GetProperty("participants").EnumerateArray()));
         Assert.Equal(["1/2 2/1", "1/2 3/1"], signers.Distinct());
-        Assert.Matches(@"node 2/1 cheats .*\n.*node 2/1 was named: ", demo.Result.Output);
+    }
+
+    [Fact]
+    public void It_begins_with_the_main_job_on_one_screen_and_ends_with_the_desk()
+    {
+        var lines = demo.Result.Output.TrimEnd().Split('\n');
+        var screen = lines.TakeWhile(line => !line.StartsWith("Vault clusters", StringComparison.Ordinal)).ToList();
+
+        Assert.InRange(screen.Count, 1, 24);
+        Assert.Matches("(?s)make a key together.*deposits.*approve.*is mined.*refused.*node 1/3 dies", string.Join('\n', screen));
+        Assert.Equal(5, lines.Count(line => line.Contains("ONLY=", StringComparison.Ordinal)));
+        Assert.Contains("make up", lines[^1], StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task One_system_is_shown_alone_and_at_length()
+    {
+        var alone = await DemoRun.RunAsync(demo.Report + ".hsm", "--only", "hsm");
+
+        Assert.Matches(@"node 2/1 cheats .*\n.*node 2/1 was named: ", alone.Output);
+        Assert.DoesNotContain("Trust", alone.Output, StringComparison.Ordinal);
     }
 
     [Theory]

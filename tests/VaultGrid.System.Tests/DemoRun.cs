@@ -18,19 +18,7 @@ public sealed class DemoRun : IAsyncLifetime, ICollectionFixture<DemoRun>
 
     public async ValueTask InitializeAsync()
     {
-        var binaries = new DirectoryInfo(AppContext.BaseDirectory);
-        Result = await Command.RunAsync(
-            "env",
-            [
-                "VAULTGRID_BIN=",
-                Path.Combine(binaries.FullName, "..", "..", "VaultGrid.Demo", binaries.Name, "VaultGrid.Demo"),
-                "--transaction",
-                Repository.PathOf("samples", "ethereum-transfer.json"),
-                "--out",
-                Report,
-            ]
-        );
-        Assert.True(Result.ExitCode == 0, $"the demo ended with {Result.ExitCode}:\n{Result.Output}\n{Result.Error}");
+        Result = await RunAsync(Report);
         Root = JsonDocument.Parse(await File.ReadAllBytesAsync(Report)).RootElement;
     }
 
@@ -38,5 +26,24 @@ public sealed class DemoRun : IAsyncLifetime, ICollectionFixture<DemoRun>
     {
         Directory.Delete(_folder, recursive: true);
         return ValueTask.CompletedTask;
+    }
+
+    internal static async Task<CommandResult> RunAsync(string report, params string[] options)
+    {
+        var binaries = new DirectoryInfo(AppContext.BaseDirectory);
+        var result = await Command.RunAsync(
+            "env",
+            [
+                "VAULTGRID_BIN=",
+                Path.Combine(binaries.FullName, "..", "..", "VaultGrid.Demo", binaries.Name, "VaultGrid.Demo"),
+                "--transaction",
+                Repository.PathOf("samples", "ethereum-transfer.json"),
+                "--out",
+                report,
+                .. options,
+            ]
+        );
+        Assert.True(result.ExitCode == 0, $"the demo ended with {result.ExitCode}:\n{result.Output}\n{result.Error}");
+        return result;
     }
 }

@@ -17,12 +17,6 @@ internal sealed class DeviceAct(Stage stage, LocalChain chain, LocalRegistry reg
     public static async Task PlayAsync(Stage stage)
     {
         stage.Narrator.Act("DPK: devices of two organisations find each other's keys on a blockchain and talk over TLS-PSK");
-        if (!LocalChain.IsInstalled)
-        {
-            stage.Narrator.Say("left out: it needs anvil, which 'eng/setup chain' installs");
-            return;
-        }
-
         var directory = Path.Combine(stage.Grid.Directory, "dpk");
         await using var chain = await LocalChain.StartAsync(directory, null, stage.Cancellation);
         await using var registry = new LocalRegistry(chain, directory);

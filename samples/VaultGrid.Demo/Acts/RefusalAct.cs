@@ -62,8 +62,7 @@ internal static class RefusalAct
             null,
             RefusalCode.KeyUnknown
         );
-        Refused(
-            stage,
+        stage.Refused(
             "an audit signature over more than 8 bytes",
             await stage.Grid.Client.AuditSignAsync(Stage.Cluster(1), Stage.Treasury, 1, new byte[9], stage.Cancellation),
             RefusalCode.AuditTooLong
@@ -81,8 +80,7 @@ internal static class RefusalAct
             await joiner.AskAsync(new JoinCall(KeyId.Parse("spare")), stage.Cancellation),
             "the foreign node's own statement"
         );
-        Refused(
-            stage,
+        stage.Refused(
             $"node {foreign} asks node {holder} for a key of cluster 1",
             await keeper.AskAsync(new ReleaseCall(plea), stage.Cancellation),
             RefusalCode.NodeForeign
@@ -111,18 +109,7 @@ internal static class RefusalAct
             && RefusalCodes.TryParse(problem.Code, out var code)
         )
             outcome = new Refusal(code, problem.Detail);
-        Refused(stage, what, outcome, expected);
-    }
-
-    private static void Refused<T>(Stage stage, string what, Outcome<T> outcome, RefusalCode expected)
-        where T : notnull
-    {
-        if (outcome.Is(out _, out var refusal))
-            throw new DemonstrationFailedException($"{what} was not refused");
-        if (refusal.Code != expected)
-            throw new DemonstrationFailedException($"{what}: refused as {refusal}, expected {expected.Name()}");
-        stage.Record.Refuse(what, refusal);
-        stage.Narrator.Refused(what, $"{refusal.Code.Name()} ({refusal.Detail})");
+        stage.Refused(what, outcome, expected);
     }
 
     private static RequestDocument Changed(RequestDocument request, Func<SignRequest, SignRequest> change) =>

@@ -8,12 +8,17 @@ using VaultGrid.Tunnels;
 namespace VaultGrid.Demo;
 
 /// <summary>A user's own key from making to destroying, through platforms that keep all they see and find nothing in it.</summary>
-[SupportedOSPlatform("linux")]
 internal static class RemoteAct
 {
     private const string Key = "savings";
 
-    public static async Task PlayAsync(Narrator narrator, EthereumTransaction transaction)
+    public static Task PlayAsync(Stage stage) =>
+        OperatingSystem.IsLinux()
+            ? PlayAsync(stage.Narrator, stage.Transaction)
+            : throw new DemonstrationFailedException("isolated nodes need Linux");
+
+    [SupportedOSPlatform("linux")]
+    private static async Task PlayAsync(Narrator narrator, EthereumTransaction transaction)
     {
         narrator.Act("A user's own key: two platforms, two isolated nodes (their switches emulated), no administrator");
         var seen = new ConcurrentQueue<byte[]>();

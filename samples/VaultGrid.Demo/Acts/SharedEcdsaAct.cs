@@ -5,18 +5,17 @@ namespace VaultGrid.Demo;
 /// <summary>An Ethereum key that three nodes generate together: it signs while one of them is dead, and while one cheats.</summary>
 internal static class SharedEcdsaAct
 {
-    public static readonly KeyId Name = KeyId.Parse("shared-ecdsa");
-
     private const int MostSignatures = 20;
 
+    private static readonly KeyId Name = KeyId.Parse("shared-ecdsa");
     private static readonly NodeId First = NodeId.Parse("1/2");
     private static readonly NodeId Cheat = SharedKeyAct.Liar;
     private static readonly NodeId Lost = NodeId.Parse("3/1");
     private static readonly DerivationPath Account = DerivationPath.Parse("m/44/60/0/0/0").Value;
 
-    public static async Task PlayAsync(Stage stage, LyingDoor door)
+    public static async Task PlayAsync(Stage stage)
     {
-        var (grid, narrator) = (stage.Grid, stage.Narrator);
+        var (grid, narrator, door) = (stage.Grid, stage.Narrator, stage.Door);
         narrator.Act($"An Ethereum key that survives a compromised node: {First}, {Cheat} and {Lost} generate it, and any two sign");
         var policy = grid.Ceremony.Policy(Name, Stage.Quorum, [SigningAlgorithm.EthereumTransaction], [GridAct.Pattern("m/44/60/*/0/*")]);
         var holders = HolderSet.Of([First, Cheat, Lost], 1).Value;

@@ -15,9 +15,9 @@ internal static class SharedKeyAct
 
     private static readonly KeyKind[] Kinds = [KeyKind.FrostSecp256k1, KeyKind.Taproot, KeyKind.Ed25519, KeyKind.Bls, KeyKind.Dise];
 
-    public static async Task PlayAsync(Stage stage, LyingDoor door)
+    public static async Task PlayAsync(Stage stage)
     {
-        var (narrator, keys) = (stage.Narrator, stage.Grid.SharedKeys);
+        var (narrator, keys, door) = (stage.Narrator, stage.Grid.SharedKeys, stage.Door);
         narrator.Act(
             $"Keys that nobody has: four nodes of three clusters generate them, any two use them, and node {Liar} lies throughout"
         );
