@@ -33,8 +33,8 @@ programs:
 	@eng/setup chain
 	@eng/build eng/programs.slnf
 
-demo: programs ## three clusters of three nodes: certify, make a key, refuse, sign (TX=file for your own transaction)
-	@bin/vaultgrid-demo --transaction "$(TX)"
+demo: programs ## a payment from a shared key, then the five systems (ONLY=clusters|domains|hsm|remote|dpk: one at length; TX=FILE to sign)
+	@bin/vaultgrid-demo --transaction "$(TX)" $(if $(ONLY),--only "$(ONLY)")
 
 device: ## 'vaultgrid device' as one file that needs no .NET: artifacts/vaultgrid-device
 	@eng/setup run
@@ -84,10 +84,10 @@ counts: ## write the simulator's counts.txt, and list a payment's statements on 
 	@eng/setup quick
 	@VAULTGRID_RECORD=counts LOOP=0 eng/only VaultGrid.Grains.Tests -parallel none -explicit on -class '*.CountTests' -class '*.PostgresCountReport'
 
-picture: ## photograph the console of a development grid, as docs/console.png
+picture: ## photograph an approver of the desk, as docs/approver.png
 	@eng/setup test
 	@eng/build eng/programs.slnf
-	@eng/picture docs/console.png
+	@eng/picture docs/approver.png
 
 conformance: ## test the wallet against your development node: EVM=URL, or BITCOIN=URL CREDENTIALS=FILE; else on Hardhat, litecoind and Bitcoin Knots
 	@eng/setup $(if $(EVM)$(BITCOIN),quick,test)
@@ -151,8 +151,8 @@ timing: ## test whether the time of the native enclave's arithmetic depends on i
 
 ADAPTER ?= software
 
-up: programs ## a development grid with a local chain that stays up until Ctrl-C (ADAPTER=pkcs11|tpm: on SoftHSM2 or swtpm)
-	@bin/vaultgrid grid up --chain --adapter $(ADAPTER)
+up: programs ## a desk to click through, until Ctrl-C (ADAPTER=pkcs11|tpm: on SoftHSM2 or swtpm; OPTIONS go to 'vaultgrid grid up')
+	@bin/vaultgrid grid up --desk --adapter $(ADAPTER) $(OPTIONS)
 
 PREFIX ?= /usr/local
 

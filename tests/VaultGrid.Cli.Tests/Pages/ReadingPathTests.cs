@@ -49,9 +49,10 @@ public sealed partial class ReadingPathTests
 
         Assert.StartsWith("Add-ons", last.Key, StringComparison.Ordinal);
         Assert.Superset(
-            new HashSet<string> { "device", "dpk", "agent", "relay", "domain", "threshold" },
+            new HashSet<string> { "device", "dpk", "relay", "domain", "threshold" },
             last.Select(command => command.Name).ToHashSet()
         );
+        Assert.DoesNotContain(last, command => command.Name == "agent");
     }
 
     [Fact]

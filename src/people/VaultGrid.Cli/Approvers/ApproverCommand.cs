@@ -7,7 +7,7 @@ namespace VaultGrid.Cli.Approvers;
 internal sealed class ApproverCommand : LeafCommand
 {
     // The relay's console links to it (Site/requests/own-key.js).
-    private const ushort DefaultPort = 8450;
+    public const ushort DefaultPort = 8450;
     private const ushort DefaultHours = 12;
 
     private readonly AdminKeyOptions _admin = new();

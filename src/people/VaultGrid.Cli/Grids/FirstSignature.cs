@@ -32,7 +32,6 @@ internal static class FirstSignature
             );
 
         var path = custody == KeyCustody.Copied ? $"\"{EvmPaths.FirstHardened}\"" : $"{EvmPaths.FirstNonHardened}";
-        yield return $"cd {ceremony.Directory}";
         yield return $"vaultgrid key accounts {key} --cluster 1";
         yield return $"vaultgrid request new sign-ethereum --cluster 1 --key {key} --path {path} --transaction {Transfer} --purpose 'a first payment' --out first{run}.json";
         foreach (var admin in admins)

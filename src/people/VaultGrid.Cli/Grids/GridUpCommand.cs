@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using VaultGrid.Client;
 using VaultGrid.LocalGrid;
 
@@ -12,6 +11,10 @@ internal sealed class GridUpCommand()
         "vaultgrid grid up --clusters 3 --nodes 3 --directory .grid"
     )
 {
+    private readonly Option<bool> _desk = Inputs.Flag(
+        "--desk",
+        "A desk to try: --chain, --custody shared under the first day's rules, two approvers, the agent, a deposit and a payment that waits"
+    );
     private readonly Option<int> _clusters = Inputs.Optional("--clusters", "How many clusters", 1);
     private readonly Option<int> _nodes = Inputs.Optional("--nodes", "How many nodes in each", 3);
     private readonly Option<int> _sites = Inputs.Optional<int>(
@@ -96,6 +99,8 @@ internal sealed class GridUpCommand()
             throw CommandEndedException.Usage(
                 "--database is a postgres:// URL or a connection string, such as 'Host=localhost;Username=me;Database=grid'"
             );
+        if (run.Get(_desk) && run.IsGiven(_custody) && run.Get(_custody) != KeyCustody.Shared.Name())
+            throw CommandEndedException.Usage("--desk has a shared key", "leave --custody out");
         try
         {
             var leftSites = run.Get(_directory) is { } directory ? LeftSites.Find(directory) : null;
@@ -104,7 +109,10 @@ internal sealed class GridUpCommand()
             var left = run.Get(_directory) is { } place ? LeftGrid.Find(place) : null;
             var options = Asked(run, left ?? new LocalGridOptions { Directory = run.Get(_directory), Port = port });
             if (options is { Custody: KeyCustody.Shared, Nodes: < 3 } && left is null)
-                throw CommandEndedException.Usage("--custody shared takes at least 3 nodes", "leave --nodes out");
+                throw CommandEndedException.Usage(
+                    $"{(run.Get(_desk) ? "--desk" : "--custody shared")} takes at least 3 nodes",
+                    "leave --nodes out"
+                );
             KeyId? key = left is not null && !run.IsGiven(_key) ? null : run.Get(_key);
             await using var grid = await LocalVaultGrid.BringUpAsync(options, key, run.Time, run.Cancellation);
             TrustId? chain = run.Get(_bootstrap) ? await LocalTrusts.BootstrapAsync(grid, run.Cancellation) : null;
@@ -115,9 +123,12 @@ internal sealed class GridUpCommand()
                 await LocalBackup.MakeAsync(run, grid, key.Value);
             if (grid.Chain is not null)
                 await OpenAccountAsync(run, grid, key.Value);
+            await using var desk = run.Get(_desk) ? new LocalDesk(grid, key.Value) : null;
+            if (desk is not null)
+                await desk.OpenAsync(run);
 
             // Shown now, because the command's end is the grid's.
-            run.Screen.Show(Ready(grid, key.Value, custody, chain));
+            run.Screen.Show(GridReport.Ready(grid, key.Value, custody, chain, desk));
             await StayAsync(run, grid.KeepUpAsync(run.Cancellation));
             return Report.ShownAlready;
         }
@@ -130,7 +141,8 @@ internal sealed class GridUpCommand()
 
     private async Task<Report> RunSitesAsync(Invocation run, LocalSitesOptions? left)
     {
-        if (Array.Find<Option>([_clusters, _key, _custody, _bootstrap, _chain, _chainPort, _image, _database], run.IsGiven) is { } other)
+        Option[] ofOneGrid = [_desk, _clusters, _key, _custody, _bootstrap, _chain, _chainPort, _image, _database];
+        if (Array.Find(ofOneGrid, run.IsGiven) is { } other)
             throw CommandEndedException.Usage($"{other.Name} is for a grid on its own, not for sites: leave it out");
         if (run.IsGiven(_sites) && run.Get(_sites) is < 2 or > LocalSites.Most)
             throw CommandEndedException.Usage($"--sites is 2 to {LocalSites.Most}");
@@ -170,7 +182,8 @@ internal sealed class GridUpCommand()
             Clusters = run.IsGiven(_clusters) ? run.Get(_clusters) : grid.Clusters,
             Nodes = run.IsGiven(_nodes) ? run.Get(_nodes) : grid.Nodes,
             Adapter = run.IsGiven(_adapter) ? Enum.Parse<LocalAdapter>(run.Get(_adapter), ignoreCase: true) : grid.Adapter,
-            Custody = Enum.Parse<KeyCustody>(run.Get(_custody), ignoreCase: true),
+            Custody = run.Get(_desk) ? KeyCustody.Shared : Enum.Parse<KeyCustody>(run.Get(_custody), ignoreCase: true),
+            HasFirstDayRules = run.Get(_desk),
             Database = run.Get(_database) ?? grid.Database,
             Image = run.Get(_image) ?? grid.Image,
             Port = run.IsGiven(_port) ? run.Get(_port) : grid.Port,
@@ -180,7 +193,7 @@ internal sealed class GridUpCommand()
             MetricsPort = run.Get(_metricsPort),
             Collector = run.Get(_collector),
             Chain =
-                run.Get(_chain) || run.IsGiven(_chainPort)
+                run.Get(_desk) || run.Get(_chain) || run.IsGiven(_chainPort)
                     ? new LocalChainOptions
                     {
                         Port = run.Get(_chainPort),
@@ -201,6 +214,10 @@ internal sealed class GridUpCommand()
     {
         var found = await grid.Client.GetKeyAsync(grid.Clusters.First(), key, run.Cancellation);
         var custody = found.Is(out var status, out _) && KeyKinds.TryParse(status.Kind, out var kind) ? kind.Custody() : KeyCustody.Copied;
+        if (run.Get(_desk) && status is not null && !LocalDesk.Fits(status))
+            throw new LocalGridException(
+                $"the key '{key}' of the grid in {grid.Directory} is no desk's: leave --desk out, or name another directory"
+            );
         return run.IsGiven(_custody) && run.Get(_custody) != custody.Name()
             ? throw new LocalGridException(
                 $"the key '{key}' of the grid in {grid.Directory} is {custody.Name()}: leave --custody out, or name another directory"
@@ -231,67 +248,6 @@ internal sealed class GridUpCommand()
         {
             run.Screen.Progress("stopping the grid");
         }
-    }
-
-    private static Report Ready(LocalVaultGrid grid, KeyId key, KeyCustody custody, TrustId? chain)
-    {
-        var ceremony = grid.Ceremony;
-        var settings = LocalVariables.Of(ceremony, [grid.Address]);
-        var json = new JsonObject
-        {
-            ["grid"] = grid.Address.GetLeftPart(UriPartial.Authority),
-            ["console"] = grid.ConsoleAddress?.ToString(),
-            ["directory"] = grid.Directory,
-            ["key"] = key.ToString(),
-            ["custody"] = custody.Name(),
-            ["nodes"] = new JsonArray([
-                .. grid.Nodes.Select(node =>
-                    (JsonNode)
-                        new JsonObject
-                        {
-                            ["node"] = node.Id.ToString(),
-                            ["socket"] = node.Socket,
-                            ["process"] = node.Process.Id,
-                        }
-                ),
-            ]),
-            ["admins"] = new JsonArray([
-                .. ceremony.Admins.Select(admin =>
-                    (JsonNode)new JsonObject { ["certificate"] = admin.CertificateFile, ["key"] = admin.KeyFile }
-                ),
-            ]),
-            ["adminsPolicy"] = ceremony.AdminsPolicyFile,
-            ["bootstrapChain"] = chain?.ToString(),
-            ["chainNode"] = grid.Chain?.Url.ToString(),
-            ["environment"] = settings,
-        };
-        var report = new Report(json).Line("the grid is up; in another terminal:").Line("");
-        foreach (var (name, value) in settings)
-            report.Line($"  export {name}={value}");
-        foreach (var command in FirstSignature.Commands(ceremony, key, custody))
-            report.Line($"  {command}");
-        return report
-            .Line("")
-            .Field("REST", grid.Address.GetLeftPart(UriPartial.Authority))
-            .Field("console", grid.ConsoleAddress)
-            .Field(
-                "admins",
-                string.Join(", ", ceremony.Admins.Select(admin => Path.GetFileName(admin.CertificateFile))) + $" in {ceremony.Directory}"
-            )
-            .Field("passphrase", $"of every key: {ceremony.PassphraseFile} (development only)")
-            .AddAll(chain is null ? [] : [new Report.Part.Field("bootstrap", $"chain {chain}")])
-            .AddAll(
-                grid.Chain is { } local
-                    ? [new Report.Part.Field("chain", $"{LocalVaultGrid.ChainName} at {local.Url}; try 'vaultgrid wallet show {key}'")]
-                    : []
-            )
-            .Table(
-                ["node", "process", "socket"],
-                grid.Nodes.Select(node =>
-                    new[] { node.Id.ToString(), node.Process.Id.ToString(System.Globalization.CultureInfo.InvariantCulture), node.Socket }
-                )
-            )
-            .Line("Ctrl-C stops it");
     }
 
     private sealed class Lines(Screen screen) : IProgress<string>

@@ -8,17 +8,17 @@ internal static class Overview
 
     private static readonly (string Heading, string[] Commands)[] Audiences =
     [
-        ("For those who pay and sign", ["wallet", "events", "webhook", "key", "request", "sign"]),
+        ("For those who pay and sign", ["wallet", "events", "webhook", "key", "request", "sign", "agent"]),
         ("For administrators, who approve", ["approve", "reject", "approver", "policy", "rights", "hsm"]),
         ("For those who run the grid", ["grid", "doctor", "chain", "screener", "ca", "node", "cluster"]),
         ("For auditors", ["audit", "verify"]),
-        (Optional, ["device", "dpk", "agent", "relay", "domain", "encrypt", "decrypt", "trust", "operator", "threshold"]),
+        (Optional, ["device", "dpk", "relay", "domain", "encrypt", "decrypt", "trust", "operator", "threshold"]),
     ];
 
     /// <summary>In the order in which the README and its paths use them.</summary>
     public static IReadOnlyList<(string Line, string Does)> FirstCommands { get; } =
     [
-        ("vaultgrid grid up --chain", "start a development grid with a local chain"),
+        ("vaultgrid grid up --desk", "start a desk to try, with a local chain and play money"),
         ("vaultgrid wallet send", "order a payment"),
         ("vaultgrid approve", "read a request, and approve it as an administrator"),
         ("vaultgrid wallet status", "follow the payment until it is final"),
