@@ -2,20 +2,23 @@
 
 backend.py AGENT ACCOUNT  address CUSTOMER | sweep | pay ID PAYEE AMOUNT | listen PORT
 """
-import base64, decimal, hmac, http.client, http.server, json, pathlib, ssl, sys, time
+import base64, hmac, http.client, http.server, json, pathlib, ssl, sys, time
 
 agent, account, command, *arguments = sys.argv[1:]
 wallet = f"/v1/wallet/accounts/{account}"
 
-def post(path, body):
+def post(path, body, unless=None):
     token = pathlib.Path("token").read_text().strip()
     connection = http.client.HTTPConnection(agent)
     connection.request("POST", path, json.dumps(body), {"Authorization": f"Bearer {token}", "Content-Type": "application/json"})
     answer = connection.getresponse()
     if pause := answer.getheader("Retry-After"):
         time.sleep(int(pause))
-        return post(path, body)
-    return json.load(answer) if answer.status == 200 else sys.exit(answer.read().decode())
+        return post(path, body, unless)
+    if answer.status == 200:
+        return json.load(answer)
+    problem = answer.read().decode()
+    return None if json.loads(problem)["code"] == unless else sys.exit(problem)
 
 def address(customer):
     print(post(f"{wallet}/addresses", {"references": [customer]})["items"][0]["address"])
@@ -24,9 +27,9 @@ def sweep():
     for moved in post(f"{wallet}/sweeps", {})["items"]:
         print(moved["state"], moved["amount"], moved["asset"])
 
-def pay(name, payee, amount):
-    is_small = decimal.Decimal(amount) <= 1  # What the key's rules let this client pay without people.
-    payment = post(f"{wallet}/payments", {"id": name, "to": payee, "amount": amount, "callerSigns": is_small})
+def pay(name, payee, amount):  # What the key's rules don't let this client pay goes to the administrators, under the same id.
+    path, order = f"{wallet}/payments", {"id": name, "to": payee, "amount": amount, "unlisted": True}  # Customers are in no address book.
+    payment = post(path, {**order, "callerSigns": True}, unless="policy.rules") or post(path, order)
     print(payment.get("hash") or payment.get("requestId") or payment["state"])
 
 class Receiver(http.server.BaseHTTPRequestHandler):

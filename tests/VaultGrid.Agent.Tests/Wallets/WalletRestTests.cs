@@ -23,7 +23,7 @@ public sealed class WalletRestTests(AgentGrid grid, WalletKey key) : IClassFixtu
     [Fact]
     public async Task Python_backend_takes_a_deposit_sweeps_it_pays_in_both_ways_and_hears_of_each()
     {
-        Assert.InRange(File.ReadLines(WalletDesk.Sample).Count(), 1, 59);
+        Assert.InRange(File.ReadLines(WalletDesk.Sample).Count(), 1, 60);
         await using var desk = await WalletDesk.StartAsync(grid, key, WalletKey.SweptPath, ether: 0);
         var heard = new ConcurrentQueue<string?>();
         using var receiver = Listen(desk, heard);
