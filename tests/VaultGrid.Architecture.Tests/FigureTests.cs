@@ -9,13 +9,15 @@ public sealed partial class FigureTests
 {
     private static readonly string Sizing = File.ReadAllText(Repository.PathOf("docs/reference/sizing.md"));
 
-    [Fact]
-    public void Each_figure_of_the_sizing_page_is_that_of_its_row()
+    [Theory]
+    [InlineData("docs/reference/sizing.md")]
+    [InlineData("docs/start/sources.md")]
+    public void Each_figure_of_a_table_is_that_of_its_row(string page)
     {
         // As git has it: whoever runs the benchmarks on their own machine overwrites the file.
         using var results = JsonDocument.Parse(TrackedFiles.Staged("benchmarks/results/latest.json"));
         var measured = results.RootElement.EnumerateArray().ToLookup(row => row.GetProperty("name").GetString());
-        var rows = MeasuredRow().Matches(Sizing);
+        var rows = MeasuredRow().Matches(File.ReadAllText(Repository.PathOf(page)));
 
         Assert.NotEmpty(rows);
         Assert.All(rows, row => Assert.Equal(Rounded(measured[row.Groups["row"].Value].Single()), row.Groups["figure"].Value));
@@ -37,11 +39,16 @@ public sealed partial class FigureTests
     {
         var twoDigits = row.GetProperty("value").GetDouble().ToString("G2", CultureInfo.InvariantCulture);
         var number = double.Parse(twoDigits, CultureInfo.InvariantCulture).ToString("#,0.###", CultureInfo.InvariantCulture);
-        var unit = row.GetProperty("unit").GetString();
-        return $"{number} {(unit == "1/s" ? "per second" : unit)}";
+        var unit = row.GetProperty("unit").GetString() switch
+        {
+            "1/s" => "per second",
+            "1/min" => "per minute",
+            var other => other,
+        };
+        return $"{number} {unit}";
     }
 
-    [GeneratedRegex(@"^\|[^|]+\| (?<figure>\d[^|]*) \| `(?<row>[^`]+)` \|$", RegexOptions.Multiline)]
+    [GeneratedRegex(@"^\|.+\| (?<figure>\d[^|]*) \| `(?<row>[^`]+)` \|$", RegexOptions.Multiline)]
     private static partial Regex MeasuredRow();
 
     [GeneratedRegex(@"\d[\d,.]* (ms|per second|MiB/s|MiB)\b")]
