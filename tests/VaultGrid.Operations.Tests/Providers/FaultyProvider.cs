@@ -7,9 +7,11 @@ namespace VaultGrid.Operations.Tests.Providers;
 internal sealed class FaultyProvider(Dialect dialect, Random random)
 {
     private const int KeptStates = 16;
+    private const string Decimals = "0x313ce567";
 
     private readonly ConcurrentDictionary<string, long> _heights = new();
     private readonly Lock _drawing = new();
+    private readonly bool _hidesDecimals = random.Next(3) == 0;
     private long _head;
 
     public bool IsFaulty { get; set; }
@@ -28,11 +30,15 @@ internal sealed class FaultyProvider(Dialect dialect, Random random)
                 2 => Task.FromResult(call.Http.Response.StatusCode = 504),
                 3 => call.FailAsync(-32000, "execution timeout"),
                 4 => Task.Run(call.Http.Abort),
+                _ when IsFaulty && _hidesDecimals && AsksDecimals(call) => call.FailAsync(-32000, "execution timeout"),
                 _ when IsPruned(call) => call.FailAsync(-32000, "missing trie node"),
                 _ => AnswerAsync(call, lags: fault < 8, isSpoilt: fault is >= 8 and < 40),
             }
         );
     }
+
+    private static bool AsksDecimals(ProxiedCall call) =>
+        call is { Method: "eth_call", Parameters: [JsonObject asked, ..] } && (string?)(asked["data"] ?? asked["input"]) == Decimals;
 
     private static IEnumerable<JsonArray> ListsIn(JsonNode? json) =>
         json switch

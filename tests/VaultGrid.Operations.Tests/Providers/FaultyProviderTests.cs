@@ -96,7 +96,7 @@ public sealed class FaultyProviderTests(ITestOutputHelper output) : IAsyncLifeti
             $"{chain.Name} is read and settled",
             async () =>
                 await ExchangeSite.AskAsync(() => Wallet.GetWatchAsync(chain.Name, Token)) is var watch
-                && watch.Unread is null
+                && watch is { Unread: null, Problem: null }
                 && watch.FinalBlock >= height
                     ? null
                     : $"{watch}: {string.Join(", ", watch.Unread ?? [])}",
@@ -116,9 +116,8 @@ public sealed class FaultyProviderTests(ITestOutputHelper output) : IAsyncLifeti
             Listing.AllAsync(page => Wallet.ListDepositsAsync(chain.Name, page, Token), new DepositQuery { State = state })
         );
 
-    private async Task<Dictionary<(string Address, string Asset), BigInteger>> CreditedAsync(ProvidedChain chain, string? state)
-    {
-        return (await DepositsAsync(chain, state))
+    private async Task<Dictionary<(string Address, string Asset), BigInteger>> CreditedAsync(ProvidedChain chain, string? state) =>
+        (await DepositsAsync(chain, state))
             .Where(deposit => deposit.State != DepositStates.Lost)
             .AggregateBy(
                 deposit => (deposit.Address, deposit.Contract is null ? "coin" : deposit.Asset),
@@ -126,5 +125,4 @@ public sealed class FaultyProviderTests(ITestOutputHelper output) : IAsyncLifeti
                 (sum, deposit) => sum + ProvidedChain.UnitsOf(deposit)
             )
             .ToDictionary();
-    }
 }

@@ -64,6 +64,21 @@ public sealed class TokenDecimalsTests(WalletSite site) : DepositTests(site)
     }
 
     [Fact]
+    public async Task A_nodes_error_holds_nothing_once_the_decimals_were_right()
+    {
+        var (account, token, _) = await OpenAsync("hiccup", declared: 6);
+        var alice = Evm(await AddressAsync(account, "alice"));
+        await Site.Chain.MintAsync(token, alice, 1_000_000, Cancellation);
+        await SettleAsync(account);
+
+        OnDecimals(call => call.FailAsync(-32000, "execution timeout"));
+        await Site.Chain.MintAsync(token, alice, 2_000_000, Cancellation);
+        await SettleAsync(account);
+
+        Assert.Equal(["deposit.seen 1", "deposit.final 1", "deposit.seen 2", "deposit.final 2"], await FeedAsync(account));
+    }
+
+    [Fact]
     public async Task A_held_deposit_whose_block_is_lost_is_never_announced()
     {
         var (account, token, correctAsync) = await OpenAsync("reorganised", declared: 2);

@@ -39,10 +39,10 @@ internal sealed class DecimalsCheck(ChainLink chain)
         if (!_answers.TryGetValue(token, out var doubt))
             doubt = _answers[token] = await chain.CheckDecimalsAsync(token, cancellationToken);
 
-        // A node's hiccup raises no alarm for a token whose last answer was right.
+        // A node's error raises no alarm for a token whose last answer was right. Only other decimals do, or a contract that is gone.
         if (doubt is null)
             _agreed.Add(token);
-        else if (!doubt.Code.IsRetriable())
+        else if (doubt.Code is RefusalCode.ChainMismatch or RefusalCode.ChainUnknown)
             _agreed.Remove(token);
         return _agreed.Contains(token) ? null : doubt;
     }

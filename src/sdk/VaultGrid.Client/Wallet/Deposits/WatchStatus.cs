@@ -18,7 +18,7 @@ public sealed record WatchStatus
     /// <summary>The block through which the chain was read without a gap. Newer ones may be read too.</summary>
     public long? Block { get; init; }
 
-    /// <summary>The newest of those that is final. Its deposits are, and all before it.</summary>
+    /// <summary>The newest of those that is final. Its deposits and all before are, unless they are held or withheld.</summary>
     public long? FinalBlock { get; init; }
 
     /// <summary>The nodes' newest block at the last look.</summary>
