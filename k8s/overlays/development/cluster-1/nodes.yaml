@@ -7,7 +7,7 @@ metadata:
   namespace: vaultgrid-cluster-1
   labels:
     app.kubernetes.io/name: vault-node
-    app.kubernetes.io/version: "0.5.0"
+    app.kubernetes.io/version: "0.6.0"
     vaultgrid.io/cluster: "1"
     vaultgrid.io/node: "1"
     vaultgrid.io/wallet: "0.5"
@@ -54,7 +54,7 @@ spec:
                 namespaceSelector: { matchLabels: { vaultgrid.io/part: silos } }
       initContainers:
         - name: sealing-key
-          image: vaultgrid/enclave:0.5.0
+          image: vaultgrid/enclave:0.6.0
           imagePullPolicy: Never
           command:
             - sh
@@ -88,7 +88,7 @@ spec:
             - { name: sealing-key, mountPath: /secret, readOnly: true }
             - { name: sealing, mountPath: /sealing }
         - name: preflight
-          image: vaultgrid/enclave:0.5.0
+          image: vaultgrid/enclave:0.6.0
           imagePullPolicy: Never
           args:
             - preflight
@@ -119,7 +119,7 @@ spec:
           terminationMessagePolicy: FallbackToLogsOnError
         # An older image would make the label vaultgrid.io/wallet untrue, and the next update would run both silos together.
         - name: silo-version
-          image: vaultgrid/silo:0.5.0
+          image: vaultgrid/silo:0.6.0
           imagePullPolicy: Never
           command:
             - sh
@@ -140,7 +140,7 @@ spec:
           terminationMessagePolicy: FallbackToLogsOnError
       containers:
         - name: enclave
-          image: vaultgrid/enclave:0.5.0
+          image: vaultgrid/enclave:0.6.0
           imagePullPolicy: Never
           args:
             - run
@@ -180,7 +180,7 @@ spec:
             # A hung enclave doesn't act on SIGTERM.
             terminationGracePeriodSeconds: 5
         - name: silo
-          image: vaultgrid/silo:0.5.0
+          image: vaultgrid/silo:0.6.0
           imagePullPolicy: Never
           args:
             - run
@@ -265,7 +265,7 @@ metadata:
   namespace: vaultgrid-cluster-1
   labels:
     app.kubernetes.io/name: vault-node
-    app.kubernetes.io/version: "0.5.0"
+    app.kubernetes.io/version: "0.6.0"
     vaultgrid.io/cluster: "1"
     vaultgrid.io/node: "2"
     vaultgrid.io/wallet: "0.5"
@@ -312,7 +312,7 @@ spec:
                 namespaceSelector: { matchLabels: { vaultgrid.io/part: silos } }
       initContainers:
         - name: sealing-key
-          image: vaultgrid/enclave:0.5.0
+          image: vaultgrid/enclave:0.6.0
           imagePullPolicy: Never
           command:
             - sh
@@ -346,7 +346,7 @@ spec:
             - { name: sealing-key, mountPath: /secret, readOnly: true }
             - { name: sealing, mountPath: /sealing }
         - name: preflight
-          image: vaultgrid/enclave:0.5.0
+          image: vaultgrid/enclave:0.6.0
           imagePullPolicy: Never
           args:
             - preflight
@@ -377,7 +377,7 @@ spec:
           terminationMessagePolicy: FallbackToLogsOnError
         # An older image would make the label vaultgrid.io/wallet untrue, and the next update would run both silos together.
         - name: silo-version
-          image: vaultgrid/silo:0.5.0
+          image: vaultgrid/silo:0.6.0
           imagePullPolicy: Never
           command:
             - sh
@@ -398,7 +398,7 @@ spec:
           terminationMessagePolicy: FallbackToLogsOnError
       containers:
         - name: enclave
-          image: vaultgrid/enclave:0.5.0
+          image: vaultgrid/enclave:0.6.0
           imagePullPolicy: Never
           args:
             - run
@@ -438,7 +438,7 @@ spec:
             # A hung enclave doesn't act on SIGTERM.
             terminationGracePeriodSeconds: 5
         - name: silo
-          image: vaultgrid/silo:0.5.0
+          image: vaultgrid/silo:0.6.0
           imagePullPolicy: Never
           args:
             - run
@@ -523,7 +523,7 @@ metadata:
   namespace: vaultgrid-cluster-1
   labels:
     app.kubernetes.io/name: vault-node
-    app.kubernetes.io/version: "0.5.0"
+    app.kubernetes.io/version: "0.6.0"
     vaultgrid.io/cluster: "1"
     vaultgrid.io/node: "3"
     vaultgrid.io/wallet: "0.5"
@@ -570,7 +570,7 @@ spec:
                 namespaceSelector: { matchLabels: { vaultgrid.io/part: silos } }
       initContainers:
         - name: sealing-key
-          image: vaultgrid/enclave:0.5.0
+          image: vaultgrid/enclave:0.6.0
           imagePullPolicy: Never
           command:
             - sh
@@ -604,7 +604,7 @@ spec:
             - { name: sealing-key, mountPath: /secret, readOnly: true }
             - { name: sealing, mountPath: /sealing }
         - name: preflight
-          image: vaultgrid/enclave:0.5.0
+          image: vaultgrid/enclave:0.6.0
           imagePullPolicy: Never
           args:
             - preflight
@@ -635,7 +635,7 @@ spec:
           terminationMessagePolicy: FallbackToLogsOnError
         # An older image would make the label vaultgrid.io/wallet untrue, and the next update would run both silos together.
         - name: silo-version
-          image: vaultgrid/silo:0.5.0
+          image: vaultgrid/silo:0.6.0
           imagePullPolicy: Never
           command:
             - sh
@@ -656,7 +656,7 @@ spec:
           terminationMessagePolicy: FallbackToLogsOnError
       containers:
         - name: enclave
-          image: vaultgrid/enclave:0.5.0
+          image: vaultgrid/enclave:0.6.0
           imagePullPolicy: Never
           args:
             - run
@@ -696,7 +696,7 @@ spec:
             # A hung enclave doesn't act on SIGTERM.
             terminationGracePeriodSeconds: 5
         - name: silo
-          image: vaultgrid/silo:0.5.0
+          image: vaultgrid/silo:0.6.0
           imagePullPolicy: Never
           args:
             - run

@@ -24,7 +24,7 @@ metadata:
   namespace: vaultgrid-relays
   labels:
     app.kubernetes.io/name: relay
-    app.kubernetes.io/version: "0.5.0"
+    app.kubernetes.io/version: "0.6.0"
 spec:
   replicas: 1
   # The updater resumes it, once no old silo is left.
@@ -63,7 +63,7 @@ spec:
             matchLabels: { app.kubernetes.io/name: relay }
       containers:
         - name: relay
-          image: vaultgrid/relay:0.5.0
+          image: vaultgrid/relay:0.6.0
           imagePullPolicy: Never
           args: [run, --config, /etc/vaultgrid/relay.json]
           ports:

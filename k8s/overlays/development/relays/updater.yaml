@@ -191,7 +191,7 @@ spec:
         seccompProfile: { type: RuntimeDefault }
       containers:
         - name: updater
-          image: vaultgrid/cli:0.5.0
+          image: vaultgrid/cli:0.6.0
           imagePullPolicy: Never
           command: [/updater/updater, run]
           securityContext:

@@ -7,7 +7,7 @@ metadata:
   namespace: vaultgrid-cluster-2
   labels:
     app.kubernetes.io/name: vault-node
-    app.kubernetes.io/version: "0.5.0"
+    app.kubernetes.io/version: "0.6.0"
     vaultgrid.io/cluster: "2"
     vaultgrid.io/node: "1"
     vaultgrid.io/wallet: "0.5"
@@ -61,7 +61,7 @@ spec:
                 namespaceSelector: { matchLabels: { vaultgrid.io/part: silos } }
       initContainers:
         - name: sealing-key
-          image: registry.example/vaultgrid/enclave:0.5.0
+          image: registry.example/vaultgrid/enclave:0.6.0
           imagePullPolicy: IfNotPresent
           command:
             - sh
@@ -95,7 +95,7 @@ spec:
             - { name: sealing-key, mountPath: /secret, readOnly: true }
             - { name: sealing, mountPath: /sealing }
         - name: preflight
-          image: registry.example/vaultgrid/enclave:0.5.0
+          image: registry.example/vaultgrid/enclave:0.6.0
           imagePullPolicy: IfNotPresent
           args:
             - preflight
@@ -127,7 +127,7 @@ spec:
           terminationMessagePolicy: FallbackToLogsOnError
         # An older image would make the label vaultgrid.io/wallet untrue, and the next update would run both silos together.
         - name: silo-version
-          image: registry.example/vaultgrid/silo:0.5.0
+          image: registry.example/vaultgrid/silo:0.6.0
           imagePullPolicy: IfNotPresent
           command:
             - sh
@@ -148,7 +148,7 @@ spec:
           terminationMessagePolicy: FallbackToLogsOnError
       containers:
         - name: enclave
-          image: registry.example/vaultgrid/enclave:0.5.0
+          image: registry.example/vaultgrid/enclave:0.6.0
           imagePullPolicy: IfNotPresent
           args:
             - run
@@ -189,7 +189,7 @@ spec:
             # A hung enclave doesn't act on SIGTERM.
             terminationGracePeriodSeconds: 5
         - name: silo
-          image: registry.example/vaultgrid/silo:0.5.0
+          image: registry.example/vaultgrid/silo:0.6.0
           imagePullPolicy: IfNotPresent
           args:
             - run
@@ -274,7 +274,7 @@ metadata:
   namespace: vaultgrid-cluster-2
   labels:
     app.kubernetes.io/name: vault-node
-    app.kubernetes.io/version: "0.5.0"
+    app.kubernetes.io/version: "0.6.0"
     vaultgrid.io/cluster: "2"
     vaultgrid.io/node: "2"
     vaultgrid.io/wallet: "0.5"
@@ -328,7 +328,7 @@ spec:
                 namespaceSelector: { matchLabels: { vaultgrid.io/part: silos } }
       initContainers:
         - name: sealing-key
-          image: registry.example/vaultgrid/enclave:0.5.0
+          image: registry.example/vaultgrid/enclave:0.6.0
           imagePullPolicy: IfNotPresent
           command:
             - sh
@@ -362,7 +362,7 @@ spec:
             - { name: sealing-key, mountPath: /secret, readOnly: true }
             - { name: sealing, mountPath: /sealing }
         - name: preflight
-          image: registry.example/vaultgrid/enclave:0.5.0
+          image: registry.example/vaultgrid/enclave:0.6.0
           imagePullPolicy: IfNotPresent
           args:
             - preflight
@@ -394,7 +394,7 @@ spec:
           terminationMessagePolicy: FallbackToLogsOnError
         # An older image would make the label vaultgrid.io/wallet untrue, and the next update would run both silos together.
         - name: silo-version
-          image: registry.example/vaultgrid/silo:0.5.0
+          image: registry.example/vaultgrid/silo:0.6.0
           imagePullPolicy: IfNotPresent
           command:
             - sh
@@ -415,7 +415,7 @@ spec:
           terminationMessagePolicy: FallbackToLogsOnError
       containers:
         - name: enclave
-          image: registry.example/vaultgrid/enclave:0.5.0
+          image: registry.example/vaultgrid/enclave:0.6.0
           imagePullPolicy: IfNotPresent
           args:
             - run
@@ -456,7 +456,7 @@ spec:
             # A hung enclave doesn't act on SIGTERM.
             terminationGracePeriodSeconds: 5
         - name: silo
-          image: registry.example/vaultgrid/silo:0.5.0
+          image: registry.example/vaultgrid/silo:0.6.0
           imagePullPolicy: IfNotPresent
           args:
             - run
@@ -541,7 +541,7 @@ metadata:
   namespace: vaultgrid-cluster-2
   labels:
     app.kubernetes.io/name: vault-node
-    app.kubernetes.io/version: "0.5.0"
+    app.kubernetes.io/version: "0.6.0"
     vaultgrid.io/cluster: "2"
     vaultgrid.io/node: "3"
     vaultgrid.io/wallet: "0.5"
@@ -595,7 +595,7 @@ spec:
                 namespaceSelector: { matchLabels: { vaultgrid.io/part: silos } }
       initContainers:
         - name: sealing-key
-          image: registry.example/vaultgrid/enclave:0.5.0
+          image: registry.example/vaultgrid/enclave:0.6.0
           imagePullPolicy: IfNotPresent
           command:
             - sh
@@ -629,7 +629,7 @@ spec:
             - { name: sealing-key, mountPath: /secret, readOnly: true }
             - { name: sealing, mountPath: /sealing }
         - name: preflight
-          image: registry.example/vaultgrid/enclave:0.5.0
+          image: registry.example/vaultgrid/enclave:0.6.0
           imagePullPolicy: IfNotPresent
           args:
             - preflight
@@ -661,7 +661,7 @@ spec:
           terminationMessagePolicy: FallbackToLogsOnError
         # An older image would make the label vaultgrid.io/wallet untrue, and the next update would run both silos together.
         - name: silo-version
-          image: registry.example/vaultgrid/silo:0.5.0
+          image: registry.example/vaultgrid/silo:0.6.0
           imagePullPolicy: IfNotPresent
           command:
             - sh
@@ -682,7 +682,7 @@ spec:
           terminationMessagePolicy: FallbackToLogsOnError
       containers:
         - name: enclave
-          image: registry.example/vaultgrid/enclave:0.5.0
+          image: registry.example/vaultgrid/enclave:0.6.0
           imagePullPolicy: IfNotPresent
           args:
             - run
@@ -723,7 +723,7 @@ spec:
             # A hung enclave doesn't act on SIGTERM.
             terminationGracePeriodSeconds: 5
         - name: silo
-          image: registry.example/vaultgrid/silo:0.5.0
+          image: registry.example/vaultgrid/silo:0.6.0
           imagePullPolicy: IfNotPresent
           args:
             - run

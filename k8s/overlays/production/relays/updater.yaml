@@ -193,7 +193,7 @@ spec:
         seccompProfile: { type: RuntimeDefault }
       containers:
         - name: updater
-          image: registry.example/vaultgrid/cli:0.5.0
+          image: registry.example/vaultgrid/cli:0.6.0
           imagePullPolicy: IfNotPresent
           command: [/updater/updater, run]
           securityContext:
