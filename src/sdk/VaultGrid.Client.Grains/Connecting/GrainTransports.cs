@@ -15,7 +15,7 @@ internal sealed class GrainTransports(IGrainFactory grains, SiloConnection silos
         : IOperationTransport
     {
         private readonly RetryPlan _plan = new(options);
-        private readonly PaymentsUnderWay _payments = new();
+        private readonly OrderGate _payments = new();
 
         public async Task<Outcome<TAnswer>> SendAsync<TArguments, TAnswer>(
             Operation<TArguments, TAnswer> operation,

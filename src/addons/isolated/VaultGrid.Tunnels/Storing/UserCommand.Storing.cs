@@ -95,7 +95,7 @@ public abstract partial record UserCommand
         public override string Action => "repair-share";
 
         /// <summary>The number of a node's share from now on; 0 for a node without one.</summary>
-        public byte ShareOf(Hash256 node) => ShareHolder.Of(View).FirstOrDefault(holder => holder.Node == node)?.Share ?? 0;
+        public byte ShareOf(Hash256 node) => (byte)View.ShareOf(node);
 
         internal static RepairShare ReadTerms(ref WireReader reader) =>
             new(

@@ -4,9 +4,9 @@ using VaultGrid.Client.Operations;
 namespace VaultGrid.Relay.Tests;
 
 /// <summary>What a grain client lets through while 32 of its calls have no answer.</summary>
-public sealed class PaymentsUnderWayTests
+public sealed class OrderGateTests
 {
-    private readonly PaymentsUnderWay _payments = new();
+    private readonly OrderGate _payments = new();
     private readonly TaskCompletionSource<Outcome<string>> _never = new();
 
     [Fact]

@@ -6,7 +6,7 @@ namespace VaultGrid.Client.Grains;
 /// Keeps a flood of orders from the silos, as a relay would. A payment that is refused halfway holds its nonce, and with it all later
 /// payments of its account. So only new orders are refused: the calls that finish a payment pass, and so does its repeated order.
 /// </summary>
-internal sealed class PaymentsUnderWay
+internal sealed class OrderGate
 {
     private const int Most = 32;
 
