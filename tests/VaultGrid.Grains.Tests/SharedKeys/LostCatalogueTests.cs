@@ -1,3 +1,5 @@
+using VaultGrid.Grains.Tests.Clusters;
+
 namespace VaultGrid.Grains.Tests.SharedKeys;
 
 /// <summary>A grid that is alone, and has lost its database.</summary>
@@ -26,5 +28,24 @@ public sealed class LostCatalogueTests
         Assert.Equal((2, policy.Hash()), (status.Version, status.Policy));
         await site.DoAsync(site.SignShared(key, policy));
         await site.DoAsync(site.RefreshShared(await site.VersionAsync(key)));
+    }
+
+    [Theory, InlineData(false), InlineData(true)]
+    public async Task Change_of_a_key_that_the_catalogue_lacks_is_not_done_by_one_holder(bool deletes)
+    {
+        var calls = new WatchedCalls();
+        await using var site = await VaultSite.StartClustersAsync(1, 3, calls.Attach);
+        var (key, first) = await site.MakeSharedAsync("vault");
+        Request change = deletes ? site.DeleteShared(key, first) : site.Admins.ChangePolicy(key, first, first.Next());
+        var document = deletes ? null : first.Next().ToUtf8();
+
+        // The others still witness the first holder's steps.
+        calls.Refuses = (node, kind) => node.Index > 1 && kind != EnclaveCallKind.Witness ? RefusalCode.EnclaveDetached : null;
+        await site.RestartSiloAsync(isLost: true);
+        _ = await site.Grid.PublishAuthoritiesAsync(VaultSite.Pem(site.Authorities), VaultSite.Cancellation);
+        Assert.Equal(RefusalCode.GridUnavailable, (await site.ExecuteAsync(change, document)).Code());
+
+        calls.Refuses = null;
+        await site.DoAsync(change, document);
     }
 }

@@ -9,10 +9,14 @@ internal sealed partial class SharedKeyGrain
 {
     public async Task<Answer<SharesPerformed>> PerformAsync(PerformOnShares command, CancellationToken cancellationToken)
     {
-        if (!(await FindAsync(cancellationToken)).Is(out var key, out var refusal))
+        if (!RequestDocument.Parse(command.Request.Span).Is(out var document, out var refusal))
             return refusal;
-        if (!RequestDocument.Parse(command.Request.Span).Is(out var document, out refusal))
-            return refusal;
+
+        // These two come only for a key that some node holds, so their callers are to try again.
+        if (!(await FindAtHoldersAsync(cancellationToken)).Is(out var key, out refusal))
+            return document.Request is ChangePolicyRequest or DeleteKeyRequest
+                ? new Refusal(RefusalCode.GridUnavailable, "the grid has yet to learn this key from more of its holders; start them")
+                : refusal;
         return document.Request is ChangePolicyRequest
             ? await _policyChanges.TakeAsync(() => ChangePolicyAsync(command, document, cancellationToken))
             : await PerformAtHoldersAsync(command, document, key, cancellationToken);
@@ -85,9 +89,7 @@ internal sealed partial class SharedKeyGrain
 
     public async Task<bool> FoundAtAsync(NodeId node, CancellationToken cancellationToken)
     {
-        if (kept.State.Certified.IsEmpty)
-            await _discovering.RunAsync(DiscoverAsync, Freshness.InFlight).WaitAsync(cancellationToken);
-        if (!Known().Is(out var key, out _))
+        if (!(await FindAtHoldersAsync(cancellationToken)).Is(out var key, out _))
             return false;
 
         // Another site may have made it a holder.

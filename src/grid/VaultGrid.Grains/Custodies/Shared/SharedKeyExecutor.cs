@@ -29,8 +29,8 @@ internal sealed class SharedKeyExecutor(
         request switch
         {
             SignRequest sign => !unshared.Contains(sign.Key) && await IsSharedAsync(sign.Key, cancellationToken),
-            DeleteKeyRequest delete => await IsSharedAsync(delete.Key, cancellationToken),
-            ChangePolicyRequest change => await IsSharedAsync(change.Key, cancellationToken),
+            DeleteKeyRequest or ChangePolicyRequest => await IsSharedAsync(request.ExistingKey()!.Value, cancellationToken)
+                || await IsHeldInSharesAsync(request, cancellationToken),
             RepairShareRequest or RestoreShareRequest => true,
             _ => MakesVersion(request),
         };
@@ -209,6 +209,13 @@ internal sealed class SharedKeyExecutor(
 
     private async Task<bool> IsSharedAsync(Hash256 key, CancellationToken cancellationToken) =>
         (await GrainOf(key).GetPolicyAsync(cancellationToken)).Value is not null;
+
+    // The catalogue may lack the key, and the other executors take one node's word for a whole cluster.
+    private async Task<bool> IsHeldInSharesAsync(Request request, CancellationToken cancellationToken) =>
+        (await AttachedNodes.ReportsAsync(grains, cancellationToken))
+            .Where(node => (request.Clusters?.All ?? [request.Cluster]).Contains(node.Node.Cluster))
+            .SelectMany(node => node.Keys)
+            .Any(held => held.Key == request.ExistingKey() && KeyDiscovery.IsShared(held));
 
     private ISharedKeyGrain GrainOf(Hash256 key) => grains.GetGrain<ISharedKeyGrain>(key.ToString());
 }

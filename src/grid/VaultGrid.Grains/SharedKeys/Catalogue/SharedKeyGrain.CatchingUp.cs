@@ -24,9 +24,12 @@ internal sealed partial class SharedKeyGrain
     private bool MayChangeUnseen(KnownKey key) => IsAcrossSites(key) || key.WasRestored || _isPolicyInDoubt;
 
     // A grid that is alone finds its keys at its clusters' checks: every other key's first signature asks here too.
-    private async ValueTask<Outcome<KnownKey>> FindAsync(CancellationToken cancellationToken)
+    private async ValueTask<Outcome<KnownKey>> FindAsync(CancellationToken cancellationToken) =>
+        desk.Sites.All.IsEmpty ? Known() : await FindAtHoldersAsync(cancellationToken);
+
+    private async ValueTask<Outcome<KnownKey>> FindAtHoldersAsync(CancellationToken cancellationToken)
     {
-        if (kept.State.Certified.IsEmpty && !desk.Sites.All.IsEmpty)
+        if (kept.State.Certified.IsEmpty)
             await _discovering.RunAsync(DiscoverAsync, Freshness.InFlight).WaitAsync(cancellationToken);
         return Known();
     }
