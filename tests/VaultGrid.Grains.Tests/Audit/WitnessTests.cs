@@ -1,3 +1,5 @@
+using VaultGrid.Grains.Tests.Clusters;
+
 namespace VaultGrid.Grains.Tests.Audit;
 
 /// <summary>
@@ -37,6 +39,27 @@ public sealed class WitnessTests
         var made = await Task.WhenAll(chains.Select(chain => site.Grid.Trusts.NewHsmKeyAsync(chain, asked, VaultSite.Cancellation)));
 
         Assert.All(made, key => Assert.Null(key.Refusal));
+    }
+
+    [Theory, InlineData(true), InlineData(false)]
+    public async Task Step_that_was_left_waiting_takes_effect_without_another_change(bool siloDies)
+    {
+        var calls = new WatchedCalls();
+        await using var site = await VaultSite.StartClustersAsync(1, 2, calls.Attach);
+        await site.MakeKeyAsync();
+        var next = site.Admins.KeyPolicy(after: site.Policy);
+        var node = site.Enclaves[0].Node;
+        calls.Refuses = (_, kind) => kind == EnclaveCallKind.Witness ? RefusalCode.EnclaveDetached : null;
+        var left = await site.AskAsync(node, site.Admins.Approved(site.Admins.ChangePolicy(site.Key, site.Policy, next), next.ToUtf8()));
+        Assert.Equal(RefusalCode.WitnessPending, left.Code());
+
+        if (siloDies)
+            await site.RestartSiloAsync();
+        calls.Refuses = null;
+
+        await VaultSite.UntilAsync("the node has the new policy", async () =>
+            (await site.Grid.GetNodeAsync(node, VaultSite.Cancellation)).Value.Keys.Single().Policy == next.Hash()
+        );
     }
 
     [Fact]

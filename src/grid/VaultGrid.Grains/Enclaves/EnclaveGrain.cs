@@ -2,6 +2,7 @@ using Microsoft.Extensions.Options;
 using Orleans.Concurrency;
 using VaultGrid.Enclave.Contracts;
 using VaultGrid.Grains.Sites;
+using VaultGrid.Model.Wire;
 
 namespace VaultGrid.Grains.Enclaves;
 
@@ -31,7 +32,7 @@ internal sealed partial class EnclaveGrain(
     private Task _overdue = Task.CompletedTask;
 
     // An enclave tells a step's answer once, so all calls that wait share one courier.
-    private readonly SharedCall<WitnessNeed> _witnessing = new();
+    private readonly SharedCall<WitnessNeed?> _witnessing = new();
 
     public async Task<Answer<EnclaveReply>> CallAsync(EnclaveMessage message, CancellationToken cancellationToken)
     {
@@ -59,6 +60,8 @@ internal sealed partial class EnclaveGrain(
                 outcome = await AttestedAsync(port, id, message, cancellationToken);
             if (outcome.Refusal is { Code: RefusalCode.WitnessPending })
                 outcome = await WitnessedAsync(port, id, message, outcome, cancellationToken);
+            if ((EnclaveCallKind)message.Kind == EnclaveCallKind.Status && outcome.Is(out var status, out _))
+                ResumeWitnessing(id, status);
             instruments.OnCall(node, message.Kind, outcome.Refusal?.Code, time.GetElapsedTime(started));
             return outcome;
         }
@@ -108,24 +111,34 @@ internal sealed partial class EnclaveGrain(
         var began = time.GetTimestamp();
         for (var attempts = 0; attempts < WitnessAttempts; )
         {
-            var carrying = _witnessing.RunAsync(
-                () => new WitnessCourier(GrainFactory).RunAsync(node, CancellationToken.None),
-                Freshness.InFlight
-            );
-            var done = await carrying.WaitAsync(cancellationToken);
-            if (done.Call == call && !done.Answer.IsEmpty)
+            var done = await CarryAsync(node).WaitAsync(cancellationToken);
+            if (done?.Call == call && !done.Answer.IsEmpty)
                 return new EnclaveReply(done.Answer);
             pending = await AskAsync(port, node.ToString(), message, TimeoutOf(message), cancellationToken);
             if (pending.Refusal is not { Code: RefusalCode.WitnessPending })
                 return pending;
 
             // Steps take turns. Another call's turn is no failure of this one, while there is time.
-            if (done.Call == default || time.GetElapsedTime(began) > options.Value.EnclaveTimeout)
+            if (done is null || done.Call == default || time.GetElapsedTime(began) > options.Value.EnclaveTimeout)
                 attempts++;
         }
 
         return pending;
     }
+
+    // A step outlives the call that took it, when its silo dies or its witnesses are away, and no status shows it. So the checks send
+    // couriers until one leaves nothing waiting. They don't wait for them: a witness may hang.
+    private void ResumeWitnessing(NodeId node, EnclaveReply status)
+    {
+        if (_witnessing.Latest is { IsCompletedSuccessfully: true, Result: not null })
+            return;
+        var reader = new WireReader(status.Body.Span);
+        if (EnclaveStatus.Read(ref reader).Phase is EnclavePhase.Certified or EnclavePhase.Member)
+            CarryAsync(node).Ignore();
+    }
+
+    private Task<WitnessNeed?> CarryAsync(NodeId node) =>
+        _witnessing.RunAsync(() => new WitnessCourier(GrainFactory).RunAsync(node, CancellationToken.None), Freshness.InFlight);
 
     private async Task<Outcome<EnclaveReply>> AskStatusAsync(
         IEnclavePort port,

@@ -11,17 +11,16 @@ internal sealed class WitnessCourier(IGrainFactory grains)
     private const int Rounds = 3;
 
     /// <summary>Carries until the enclave waits for nothing, or what there is to carry doesn't help.</summary>
-    /// <returns>What the step that waited answered; no call where there was none, or where it waits still.</returns>
-    public async Task<WitnessNeed> RunAsync(NodeId node, CancellationToken cancellationToken)
+    /// <returns>What the step that waited answered; no call where there was none. Null where one may be waiting still.</returns>
+    public async Task<WitnessNeed?> RunAsync(NodeId node, CancellationToken cancellationToken)
     {
-        var nothing = new WitnessNeed(null, default, default);
         var others = (await grains.GetGrain<IGridGrain>(IGridGrain.Key).GetNodesAsync(cancellationToken))
             .Of(node.Cluster)
             .Where(other => other != node)
             .ToList();
         var port = grains.Enclave(node);
         if (!(await port.AskAsync(new WitnessesCall([]), cancellationToken)).Is(out var need, out _))
-            return nothing;
+            return null;
         for (var round = 0; round < Rounds && need.Request is { } request; round++)
         {
             var said = await Task.WhenAll(
@@ -29,9 +28,9 @@ internal sealed class WitnessCourier(IGrainFactory grains)
             );
             var words = said.Select(outcome => outcome.Is(out var statement, out _) ? statement : null).OfType<SignedStatement>().ToList();
             if (words.Count == 0 || !(await port.AskAsync(new WitnessesCall(words), cancellationToken)).Is(out need, out _))
-                return nothing;
+                return null;
         }
 
-        return need.Request is null ? need : nothing;
+        return need.Request is null ? need : null;
     }
 }
