@@ -142,15 +142,19 @@ public sealed class ClientUpkeepTests : IDisposable
     }
 
     [Fact]
-    public async Task Client_that_cannot_write_what_it_learns_goes_on()
+    public async Task Client_that_cannot_write_what_it_learns_warns_once_and_goes_on()
     {
         await using var relay = await TestRelay.StartAsync(_authorities);
-        var client = Connect(_authorities.Known(), [relay], learned: Path.Combine(_authorities.RootFile, "learned"));
+        var learned = Path.Combine(_authorities.RootFile, "learned");
+        var client = Connect(_authorities.Known(), [relay], learned);
         Time.Shift += TimeSpan.FromDays(30);
         Publish(relay);
 
         Assert.Null(await client.GetGridAsync(default).Code());
-        Assert.Empty(_notices);
+        await client.RefreshAsync(default);
+
+        Assert.True(Assert.Single(_notices).IsWarning);
+        Assert.Contains(learned, _notices.Single().Text, StringComparison.Ordinal);
     }
 
     [Fact]

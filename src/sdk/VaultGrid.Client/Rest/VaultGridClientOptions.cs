@@ -25,7 +25,7 @@ public sealed record VaultGridClientOptions
     public string? LearnedDirectory { get; init; }
 
     /// <summary>Is told what the client does or finds by itself, from any thread.</summary>
-    /// <value>Writes to standard error when the certificate ends soon.</value>
+    /// <value>Writes to standard error when the certificate ends soon, or <see cref="LearnedDirectory"/> can't be written.</value>
     public Action<ClientNotice>? OnNotice { get; init; } = Warn;
 
     /// <summary>How long one attempt may take, from connecting to the last byte of the answer.</summary>
@@ -106,10 +106,10 @@ public sealed record VaultGridClientOptions
     private static bool IsOfRelay(Uri? address) =>
         address is { IsAbsoluteUri: true, Scheme: "https", AbsolutePath: "/", Query: "", Fragment: "", UserInfo: "" };
 
-    // Nothing may expire in silence, also in a program that sets up no log.
+    // Nothing may expire or be forgotten in silence, also in a program that sets up no log.
     private static void Warn(ClientNotice notice)
     {
-        if (notice.Kind == ClientNoticeKind.CertificateEnds)
+        if (notice.Kind is ClientNoticeKind.CertificateEnds or ClientNoticeKind.ListsNotKept)
             Console.Error.WriteLine($"vaultgrid: warning: {notice.Text}");
     }
 

@@ -45,4 +45,9 @@ public enum ClientNoticeKind
 
     /// <summary>Such a site has served again.</summary>
     SiteServes,
+
+    /// <summary>
+    /// <see cref="VaultGridClientOptions.LearnedDirectory"/> can't be written, so the next run won't know of later revocations at first.
+    /// </summary>
+    ListsNotKept,
 }

@@ -124,8 +124,8 @@ internal sealed class ClientUpkeep
                 break;
         }
 
-        if (taken > 0 && _folder?.Keep(_authorities, asked) is true)
-            _folder.KeepAsked(_authorities.Current, _options.Addresses, asked);
+        if (taken > 0 && KeepLists(asked))
+            _folder?.KeepAsked(_authorities.Current, _options.Addresses, asked);
     }
 
     // Files come first: a relay under a later Root can't be reached without it, and none answers an expired certificate.
@@ -151,11 +151,23 @@ internal sealed class ClientUpkeep
         var before = _authorities.Current;
         var refusal = published.Then(file => AuthorityBundle.ParsePem(file.Pem)).Then(bundle => _authorities.Take(bundle, now)).Refusal;
         if (_authorities.Current != before)
-            _ = _folder?.Keep(_authorities, now);
+            _ = KeepLists(now);
 
         var address = _options.Addresses[site].Authority;
         Tell(address, ClientNoticeKind.ListsNotRefreshed, $"the revocation lists of {address} are not taken", refusal);
         return refusal is null;
+    }
+
+    private bool KeepLists(DateTimeOffset now)
+    {
+        var isKept = _folder?.Keep(_authorities, now);
+        if (isKept is false)
+        {
+            var text = $"{_options.LearnedDirectory} can't be written, so the next run forgets the revocations that this one has learned";
+            Tell("learned", new ClientNotice(ClientNoticeKind.ListsNotKept, text));
+        }
+
+        return isKept is true;
     }
 
     private void TellOfEnding()
