@@ -31,14 +31,11 @@ public sealed class DepositSendersTests
         Assert.Equal(senders.Split(','), SendersBehindRouter(callee, "owner"));
 
     [Fact]
-    public async Task Payer_behind_a_hundred_others_stays_an_unknown_sender()
+    public void Crowd_of_payers_does_not_push_the_signer_out()
     {
-        var crowd = Enumerable.Range(0, 100).Select(number => $"payer {number}");
-        var deposit = Deposit with { Senders = [.. SendersBehindRouter("router", ["signer", .. crowd, "listed"])] };
+        string[] crowd = [.. Enumerable.Range(0, 100).Select(number => $"payer {number}")];
 
-        var completed = await _withoutNodes.CompleteAsync(deposit, TestContext.Current.CancellationToken);
-
-        Assert.Contains(DepositSenders.Untold, completed.Senders!);
+        Assert.Equal(["router", .. crowd[..98], "signer", DepositSenders.Untold], SendersBehindRouter("token", crowd));
     }
 
     [Fact]

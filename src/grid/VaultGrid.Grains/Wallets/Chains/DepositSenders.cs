@@ -17,10 +17,12 @@ internal sealed class DepositSenders(ChainLink chain)
     private readonly Dictionary<string, TransactionSenders> _read = [];
 
     /// <summary>Each sender once, and <see cref="Untold"/> for those that find no room.</summary>
-    public static ImmutableList<string> Bounded(IEnumerable<string> senders)
+    /// <param name="senders">All of them, in the order that is kept.</param>
+    /// <param name="nearest">Those of them that get room first: anybody can hire a crowd of payers to hide behind.</param>
+    public static ImmutableList<string> Bounded(IEnumerable<string> senders, IEnumerable<string>? nearest = null)
     {
         var all = senders.Distinct().ToList();
-        var kept = all.Where(sender => sender != Untold).Take(MostSenders).ToImmutableList();
+        var kept = all.Intersect((nearest ?? []).Union(all).Where(sender => sender != Untold).Take(MostSenders)).ToImmutableList();
         return kept.Count < all.Count ? kept.Add(Untold) : kept;
     }
 
@@ -34,7 +36,11 @@ internal sealed class DepositSenders(ChainLink chain)
             return deposit;
         if (!_read.TryGetValue(transaction, out var senders))
             senders = _read[transaction] = await chain.SendersAsync(transaction, deposit.Block, cancellationToken);
-        return deposit with { Senders = Bounded(senders(deposit)) };
+
+        // A trace doesn't tell the payers who found no room, so they stay untold.
+        var all = deposit is { Coin: null, Senders.Count: > MostSenders } ? senders(deposit).Append(Untold) : senders(deposit);
+        var callers = senders(deposit with { Senders = null });
+        return deposit with { Senders = Bounded(all, callers) };
     }
 
     private static bool IsSettled(Movement deposit) =>
@@ -42,9 +48,6 @@ internal sealed class DepositSenders(ChainLink chain)
         {
             // Its case is named by a hash over its senders, so others would give it a second case.
             { State: MovementState.Final, Screening: not null } => true,
-
-            // A trace doesn't tell the payers who found no room, so they stay untold.
-            { Coin: null, Senders.Count: > MostSenders } => true,
 
             // A Bitcoin block's hash doesn't cover its witnesses, so what they show is one node's word.
             { Coin: not null, Screening: null } => false,

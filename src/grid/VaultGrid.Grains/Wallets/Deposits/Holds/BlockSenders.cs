@@ -17,9 +17,8 @@ internal sealed class BlockSenders(BlockActivity block)
         if (transfer.Output is not null)
             return Bounded(named);
         var payers = PayersOf(transfer);
-        return named is [var signer, var callee] && callee == transfer.Contract
-            ? Bounded([.. payers, signer])
-            : Bounded([.. payers, .. named, Untold]);
+        List<string> callers = named is [var signer, var callee] && callee == transfer.Contract ? [signer] : [.. named, Untold];
+        return Bounded([.. payers, .. callers], [.. payers.Take(1), .. callers]);
     }
 
     // A router may pass on what it took from somebody who neither signed nor called.
