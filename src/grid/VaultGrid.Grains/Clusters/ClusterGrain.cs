@@ -13,6 +13,9 @@ internal sealed partial class ClusterGrain(
 {
     // Keys that went while a member refused to tell its deletions: asked about again at the next check.
     private HashSet<Hash256> _unexplained = [];
+
+    // Shared keys that a check has looked for. One that was deleted, or is another cluster's, must not cost a check at each call.
+    private readonly HashSet<Hash256> _sought = [];
     private ClusterId _cluster;
     private ImmutableArray<NodeReport> _nodes;
     private readonly SharedCall<ImmutableArray<NodeReport>> _firstCheck = new();
@@ -74,10 +77,10 @@ internal sealed partial class ClusterGrain(
     }
 
     public Task<Answer<ClusterKey>> GetKeyAsync(KeyId key, CancellationToken cancellationToken) =>
-        FindAsync(candidate => candidate.KeyId == key, $"cluster {_cluster} has no key '{key}'", cancellationToken);
+        FindAsync((name, _) => name == key, $"cluster {_cluster} has no key '{key}'", cancellationToken);
 
     public Task<Answer<ClusterKey>> FindKeyAsync(Hash256 key, CancellationToken cancellationToken) =>
-        FindAsync(candidate => candidate.Key == key, $"cluster {_cluster} has no key with the hash {key}", cancellationToken);
+        FindAsync((_, hash) => hash == key, $"cluster {_cluster} has no key with the hash {key}", cancellationToken);
 
     public async Task LearnAdminsAsync(PolicyNews policy, CancellationToken cancellationToken)
     {
@@ -96,16 +99,35 @@ internal sealed partial class ClusterGrain(
     private PolicyNews? AdminsWith(Hash256 hash) =>
         kept.State.Admins.FirstOrDefault(policy => Hash256.Of("policy", policy.Document.Span) == hash);
 
-    private async Task<Answer<ClusterKey>> FindAsync(Predicate<ClusterKey> wanted, string missing, CancellationToken cancellationToken)
+    private async Task<Answer<ClusterKey>> FindAsync(
+        Func<KeyId, Hash256, bool> isWanted,
+        string missing,
+        CancellationToken cancellationToken
+    )
     {
-        if (kept.State.Keys.FirstOrDefault(key => wanted(key)) is { } known)
+        if (Among(kept.State.Keys) is { } known)
             return known;
 
         // Perhaps no check was made since the key came.
         await GetNodesAsync(cancellationToken);
-        var merged = KeyList.Merge(kept.State.Keys, _nodes);
-        return merged.FirstOrDefault(key => wanted(key)) is { } found ? found : new Refusal(RefusalCode.KeyUnknown, missing);
+        if (Among(KeyList.Merge(kept.State.Keys, _nodes)) is { } reported)
+            return reported;
+
+        // A ceremony tells the catalogue of its key, and no cluster.
+        var shared = (await SharedKeysAsync(cancellationToken)).Where(key => isWanted(key.KeyId, key.Key)).Select(key => key.Key).ToList();
+        if (!_sought.IsSupersetOf(shared))
+        {
+            _ = await this.AsReference<IClusterGrain>().GetAsync(cancellationToken);
+            _sought.UnionWith(shared);
+        }
+
+        return Among(kept.State.Keys) is { } found ? found : new Refusal(RefusalCode.KeyUnknown, missing);
+
+        ClusterKey? Among(ImmutableArray<ClusterKey> keys) => keys.FirstOrDefault(key => isWanted(key.KeyId, key.Key));
     }
+
+    private async Task<ImmutableArray<SharedKeyEntry>> SharedKeysAsync(CancellationToken cancellationToken) =>
+        (await GrainFactory.GetGrain<ISharedKeyListGrain>(IGridGrain.Key).ListAsync(null, null, int.MaxValue - 1, cancellationToken)).Keys;
 
     private async Task<ImmutableArray<NodeReport>> AskAllAsync(CancellationToken cancellationToken)
     {
@@ -158,10 +180,7 @@ internal sealed partial class ClusterGrain(
         _unexplained = [];
         if (gone.Count == 0)
             return keys;
-        var shared = await GrainFactory
-            .GetGrain<ISharedKeyListGrain>(IGridGrain.Key)
-            .ListAsync(null, null, int.MaxValue - 1, cancellationToken);
-        var left = shared.Keys.Select(entry => entry.Key).Where(gone.Contains).ToHashSet();
+        var left = (await SharedKeysAsync(cancellationToken)).Select(entry => entry.Key).Where(gone.Contains).ToHashSet();
         if (left.Count < gone.Count)
         {
             var told = await Task.WhenAll(

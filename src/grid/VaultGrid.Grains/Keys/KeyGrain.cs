@@ -69,7 +69,7 @@ internal sealed class KeyGrain([Kept("key")] Kept<KeyState> kept, IRequestHistor
                 $"an audit message has at most {EnclaveLimits.AuditMessage} bytes; this one has {command.Message.Length}"
             );
 
-        // A cluster learns of a new shared key only by a check.
+        // Only a check finds a shared key that another site has just made.
         if ((await Cluster.GetKeyAsync(_key, cancellationToken)).Refusal is not null)
             _ = await Cluster.GetAsync(cancellationToken);
         if (!(await RefreshAsync(cancellationToken)).Is(out var report, out var refusal))
