@@ -19,8 +19,6 @@ internal sealed class GridCalls(LoadTarget target, OperationMix mix, KeyStatus k
         var account = settings.Account is { } named ? await AccountAsync(named) : null;
         var (cluster, name) = account is null ? (settings.Cluster, settings.Key) : (account.Clusters[0], KeyOf(account));
 
-        // A cluster lists a new shared key only after a check, which this asks for.
-        _ = await target.Grid.GetClusterAsync(cluster, cancellationToken);
         var key = (await target.Grid.GetKeyAsync(cluster, name, cancellationToken)).OrEnd($"key '{name}' of cluster {cluster}");
         var hasRules = KeyPolicy.Parse(key.PolicyDocument.Span).OrEnd($"the policy of '{name}'").Rules is not null;
         if (mix.Has(Operation.Pay) || (hasRules && mix.Has(Operation.Sign)))
