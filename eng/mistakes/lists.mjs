@@ -72,8 +72,11 @@ function findTest(name) {
   const declaring = files.filter((file) => readFileSync(file, "utf8").includes(` ${method}(`));
   const project = single(declaring, `the test ${name}`).split("/")[1];
   const paragraphs = files.flatMap((file) => readFileSync(file, "utf8").split("\n\n"));
-  const declarations = paragraphs.filter((text) => text.includes(` ${method}(`) || text.includes(`class ${type}`));
-  const isOnLoop = declarations.some((text) => /\bOnLoop[,\]]/.test(text));
+  // Attributes stand before what they mark: those behind a class's name are its first method's.
+  const attributes = [` ${method}(`, `class ${type}`].flatMap((declared) =>
+    paragraphs.filter((text) => text.includes(declared)).map((text) => text.slice(0, text.indexOf(declared))),
+  );
+  const isOnLoop = attributes.some((text) => /\bOnLoop[,\]]/.test(text));
   return { name, project, patterns: [`\\.${type}\\.${method}$`], isOnLoop };
 }
 
