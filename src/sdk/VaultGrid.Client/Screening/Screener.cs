@@ -113,7 +113,7 @@ public sealed class Screener
             _wallet.ListScreeningsAsync(_cluster, _key, query, cancellationToken);
     }
 
-    // A cluster reports a new shared key only after its next check.
+    // A cluster reports another site's new shared key only after its next check, and older silos do so with any.
     private static async Task<Outcome<Hash256>> FindAsync(
         IVaultGrid grid,
         ClusterId cluster,

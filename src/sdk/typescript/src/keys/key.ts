@@ -32,7 +32,7 @@ export class Key {
         const [, cluster, name] = /^(\d+)\/([^/]+)$/.exec(reference) ?? [];
         if (!cluster || !name) throw malformed('a key is named with its cluster, as in 1/treasury');
 
-        // A cluster reports a new shared key only after its next check.
+        // A cluster reports another site's new shared key only after its next check, and older silos do so with any.
         const { items } = await rest.get<{ items: SharedKeyStatus[] }>('/shared-keys', { name });
         const shared = items.find((one) => one.state === 'in-use' && one.clusters.includes(cluster));
         const { key: hash } = shared ?? (await rest.get<KeyStatus>(route`/clusters/${cluster}/keys/${name}`));
