@@ -43,7 +43,7 @@ internal sealed class PaymentCommands(
             payment = assigned;
         }
 
-        return await pipeline.SignAndSendAsync(payment, skipsBackoff: false, cancellationToken);
+        return await pipeline.SignAndSendForCallerAsync(payment, cancellationToken);
     }
 
     private static Refusal DuplicateIdRefusal(Payment payment) =>

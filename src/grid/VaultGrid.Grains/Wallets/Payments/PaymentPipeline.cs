@@ -13,6 +13,15 @@ internal sealed class PaymentPipeline(AccountState state, PaymentSigning signing
         return await state.GetAsync(payment.Id);
     }
 
+    /// <summary>The same for a caller, who also waits for a backlog of broadcasts. Polls and replacements never do.</summary>
+    public async Task<Payment> SignAndSendForCallerAsync(Payment payment, CancellationToken cancellationToken)
+    {
+        payment = await SignAndSendAsync(payment, skipsBackoff: false, cancellationToken);
+        if (payment.State == PaymentState.AwaitsNode)
+            await sending.WhileBackloggedAsync();
+        return payment;
+    }
+
     public async Task SignAndSendDueAsync(CancellationToken cancellationToken)
     {
         foreach (var some in signing.TakeDuePayments().Chunk(WalletLimits.Questions))

@@ -34,24 +34,32 @@ internal sealed partial class PaymentSending(
     private readonly SharedCall _sending = new();
     private TimeSpan? _lowestLatency;
 
-    /// <summary>Starts broadcasting the new transactions. Waits briefly: for the result if few are queued, and while there is a backlog.</summary>
+    /// <summary>Starts broadcasting the new transactions. Waits briefly for the result, unless the queue is long.</summary>
     public async Task SendAsync()
     {
         if (Unsent() is not [_, ..] unsent)
             return;
         var sending = _sending.RunAsync(SendAllAsync, Freshness.InFlight);
-        if (unsent.Count is <= Few or > Backlog)
-            await WaitAsync().EndsWithinAsync(CallerTimeout, time, CancellationToken.None);
+        if (unsent.Count <= Few)
+            await UntilTriedAsync().EndsWithinAsync(CallerTimeout, time, CancellationToken.None);
         if (sending.IsCompleted)
             await sending;
 
-        async Task WaitAsync()
+        async Task UntilTriedAsync()
         {
-            while (!sending.IsCompleted && (unsent.Count <= Few ? IsAnyUntried() : state.Open.Count(IsUnsent) > Backlog))
+            while (!sending.IsCompleted && Unsent().Select(TransactionHashOf).Intersect(unsent.Select(TransactionHashOf)).Any())
                 await _progress.Task;
         }
+    }
 
-        bool IsAnyUntried() => Unsent().Select(TransactionHashOf).Intersect(unsent.Select(TransactionHashOf)).Any();
+    /// <summary>Waits briefly while many transactions are still to be broadcast.</summary>
+    public async Task WhileBackloggedAsync()
+    {
+        var begun = time.GetTimestamp();
+        while (IsBacklogged() && CallerTimeout - time.GetElapsedTime(begun) is { Ticks: > 0 } left)
+            await _progress.Task.EndsWithinAsync(left, time, CancellationToken.None);
+
+        bool IsBacklogged() => _sending.Latest is { IsCompleted: false } && state.Open.Count(IsUnsent) > Backlog;
     }
 
     /// <summary>Appends to the ledger a transaction that was mined before the wallet sent it, as when its signer sent it.</summary>

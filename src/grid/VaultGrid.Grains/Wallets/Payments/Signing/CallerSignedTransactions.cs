@@ -19,7 +19,7 @@ internal sealed class CallerSignedTransactions(
         var accepted = await VerifyAndStoreAsync(payment, command.Transaction, command.Call);
         if (!accepted.Is(out var signed, out var refusal))
             return refusal;
-        return await pipeline.SignAndSendAsync(signed, skipsBackoff: false, cancellationToken);
+        return await pipeline.SignAndSendForCallerAsync(signed, cancellationToken);
     }
 
     private static Payment WithoutDeclinedReplacement(Payment payment, ReadOnlyMemory<byte> declined) =>
