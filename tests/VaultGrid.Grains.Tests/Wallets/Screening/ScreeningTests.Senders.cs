@@ -41,6 +41,20 @@ public sealed partial class ScreeningTests
         );
     }
 
+    [Fact]
+    public async Task A_hundred_contracts_on_the_way_do_not_hide_the_signer()
+    {
+        await using var account = await ScreenedAccount.OpenAsync(screening, holdsDeposits: true);
+        var entry = await DeployAsync(300, CallTo(await account.Swept.AddressOfAsync("mallory"), wei: 7));
+        foreach (var number in Enumerable.Range(301, 100))
+            entry = await DeployAsync(number, CallTo(entry, wei: 0));
+        await PayFromSanctionedAsync(entry);
+        await UntilDepositsAsync(account, DepositStates.Held);
+
+        var held = Assert.Single(await account.ScreeningsAsync(ScreeningStates.Waiting));
+        Assert.Contains(Sanctioned, ScreeningSheet.Parse(held.Sheet.Span).Value.Senders);
+    }
+
     // CALL without data, and an invalid jump where it fails, so that the estimate of gas covers it.
     private static string CallTo(string address, byte wei) => $"5f5f5f5f60{wei:x2}73{address[2..]}5af1155f57";
 

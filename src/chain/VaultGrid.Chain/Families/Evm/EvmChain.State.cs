@@ -232,7 +232,7 @@ public sealed partial class EvmChain
         (await NumberAsync(new EvmCall(token, Abi.Call(Erc20.Decimals)), BlockTag.Latest, cancellationToken)).Then<int>(number =>
             number.TryToUInt64(out var decimals) && decimals <= Asset.MostDecimals
                 ? (int)decimals
-                : new Refusal(RefusalCode.ChainRefused, $"{token} is no token: it claims {number} decimals")
+                : new Refusal(RefusalCode.ChainMismatch, $"{token} is no token: it claims {number} decimals")
         );
 
     // Proxies of early Vyper return more than the one word.

@@ -39,8 +39,10 @@ internal sealed class DepositSenders(ChainLink chain)
 
         // A trace doesn't tell the payers who found no room, so they stay untold.
         var all = deposit is { Coin: null, Senders.Count: > MostSenders } ? senders(deposit).Append(Untold) : senders(deposit);
-        var callers = senders(deposit with { Senders = null });
-        return deposit with { Senders = Bounded(all, callers) };
+
+        // The payer comes first and the signer last, with any number of contracts between them.
+        var callers = senders(deposit with { Senders = null }).ToList();
+        return deposit with { Senders = Bounded(all, [.. callers.Take(1), .. callers.TakeLast(1), .. callers]) };
     }
 
     private static bool IsSettled(Movement deposit) =>
