@@ -12,6 +12,9 @@ internal sealed class WatchedCalls
     /// <summary>The refusal that is answered in place of a call; null lets it pass.</summary>
     public Func<NodeId, EnclaveCallKind, RefusalCode?>? Refuses { get; set; }
 
+    /// <summary>Changes what a node says of itself.</summary>
+    public Func<NodeId, EnclaveStatus, EnclaveStatus>? Misreports { get; set; }
+
     public void Attach(IServiceCollection services) => services.WrapEnclaves(inner => new Attachments(this, inner));
 
     private sealed class Attachments(WatchedCalls owner, IEnclaveAttachments inner) : IEnclaveAttachments
@@ -31,6 +34,8 @@ internal sealed class WatchedCalls
                 return new Refusal(code, "not now");
             var answer = await inner.CallAsync(kind, body, cancellationToken);
             owner.Passed.Enqueue((node, kind, body.Length + (answer.Is(out var said, out _) ? said.Length : 0)));
+            if (kind == EnclaveCallKind.Status && owner.Misreports is { } change && answer.Refusal is null)
+                return Wire.Write(change(node, Wire.Read(said, EnclaveStatus.Read)).Write);
             return answer;
         }
     }

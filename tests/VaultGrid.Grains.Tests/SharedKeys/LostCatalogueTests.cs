@@ -30,6 +30,21 @@ public sealed class LostCatalogueTests
         await site.DoAsync(site.RefreshShared(await site.VersionAsync(key)));
     }
 
+    [Fact]
+    public async Task One_node_that_calls_a_copied_key_shared_stops_no_change()
+    {
+        var calls = new WatchedCalls();
+        await using var site = await VaultSite.StartClustersAsync(1, 3, calls.Attach);
+        await site.MakeKeyAsync();
+        _ = await site.Grid.SynchroniseAsync(VaultSite.Cluster, VaultSite.Cancellation);
+
+        calls.Misreports = (node, status) =>
+            node.Index == 3 ? status with { Keys = [.. status.Keys.Select(key => key with { Kind = KeyKind.Ecdsa })] } : status;
+        _ = await site.Grid.GetClusterAsync(VaultSite.Cluster, VaultSite.Cancellation);
+
+        await site.DoAsync(site.Admins.ChangePolicy(site.Key, site.Policy, site.Policy.Next()), site.Policy.Next().ToUtf8());
+    }
+
     [Theory, InlineData(false), InlineData(true)]
     public async Task Change_of_a_key_that_the_catalogue_lacks_is_not_done_by_one_holder(bool deletes)
     {

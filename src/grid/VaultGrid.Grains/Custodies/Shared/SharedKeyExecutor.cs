@@ -210,12 +210,13 @@ internal sealed class SharedKeyExecutor(
     private async Task<bool> IsSharedAsync(Hash256 key, CancellationToken cancellationToken) =>
         (await GrainOf(key).GetPolicyAsync(cancellationToken)).Value is not null;
 
-    // The catalogue may lack the key, and the other executors take one node's word for a whole cluster.
+    // The catalogue may lack the key, and the other executors take one node's word for a whole cluster. One liar is outvoted.
     private async Task<bool> IsHeldInSharesAsync(Request request, CancellationToken cancellationToken) =>
         (await AttachedNodes.ReportsAsync(grains, cancellationToken))
             .Where(node => (request.Clusters?.All ?? [request.Cluster]).Contains(node.Node.Cluster))
             .SelectMany(node => node.Keys)
-            .Any(held => held.Key == request.ExistingKey() && KeyDiscovery.IsShared(held));
+            .Where(held => held.Key == request.ExistingKey())
+            .Sum(held => KeyDiscovery.IsShared(held) ? 1 : -1) > 0;
 
     private ISharedKeyGrain GrainOf(Hash256 key) => grains.GetGrain<ISharedKeyGrain>(key.ToString());
 }
