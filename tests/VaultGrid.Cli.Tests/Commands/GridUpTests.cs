@@ -90,7 +90,27 @@ public sealed class GridUpTests : IDisposable
         Assert.Equal("shared", second.Document.GetProperty("custody").GetString());
     }
 
+    [Fact]
+    public async Task A_desk_starts_its_agent_again_and_keeps_its_chain_when_it_is_killed()
+    {
+        await using (var first = await GridUp.StartAsync(Grid, "--desk", "--port", "0"))
+        {
+            _ = await Command.RunAsync("pkill", ["-KILL", "-f", $"agent .*--state={Grid}/desk/agent"]);
+            await first.HearAsync($"agent is at {first.Document.GetProperty("agent").GetProperty("address")}");
+            await first.EndAsync("KILL");
+        }
+
+        await Wait.UntilAsync("the chain is saved", async () =>
+            (await Command.RunAsync("pgrep", ["-f", $"anvil .*{Grid}/"])).ExitCode == 1
+        );
+        await using var second = await GridUp.StartAsync(Grid, "--desk");
+        var shown = await CommandRun.OfAsync(_directory, "vaultgrid wallet show treasury", second.Environment);
+        Assert.Matches(@"ETH +10\d", shown.Output);
+    }
+
     [Theory]
+    [InlineData("--desk --custody copied", "--desk has a shared key")]
+    [InlineData("--desk --nodes 2", "--desk takes at least 3 nodes")]
     [InlineData("--custody shared --nodes 2", "--custody shared takes at least 3 nodes")]
     [InlineData("--sites 4 --custody shared", "--custody is for a grid on its own")]
     [InlineData("--sites 1", "--sites is 2 to 9")]

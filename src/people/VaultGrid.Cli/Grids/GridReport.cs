@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using VaultGrid.Client;
 using VaultGrid.LocalGrid;
 
 namespace VaultGrid.Cli.Grids;

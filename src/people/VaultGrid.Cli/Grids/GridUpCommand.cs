@@ -129,7 +129,7 @@ internal sealed class GridUpCommand()
 
             // Shown now, because the command's end is the grid's.
             run.Screen.Show(GridReport.Ready(grid, key.Value, custody, chain, desk));
-            await StayAsync(run, grid.KeepUpAsync(run.Cancellation));
+            await StayAsync(run, desk?.KeepUpAsync(run.Cancellation) ?? grid.KeepUpAsync(run.Cancellation));
             return Report.ShownAlready;
         }
         catch (LocalGridException failed)

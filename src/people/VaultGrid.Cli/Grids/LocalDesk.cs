@@ -5,7 +5,7 @@ using VaultGrid.LocalGrid;
 
 namespace VaultGrid.Cli.Grids;
 
-/// <summary>What <c>grid up --desk</c> adds to a grid: two administrators' approvers, the agent, a deposit and a payment that waits.</summary>
+/// <summary>What <c>grid up --desk</c> adds to a grid: two approvers, the agent, a deposit and a payment that waits.</summary>
 internal sealed class LocalDesk(LocalVaultGrid grid, KeyId account) : IAsyncDisposable
 {
     private const int UsualRelayPort = 8443,
@@ -13,8 +13,7 @@ internal sealed class LocalDesk(LocalVaultGrid grid, KeyId account) : IAsyncDisp
 
     private const string Customer = "alice",
         Deposit = "2",
-        Invoice = "invoice-17",
-        ConsoleField = "console:";
+        Invoice = "invoice-17";
 
     private readonly LocalServices _services = new(Path.Combine(grid.Directory, "desk"), Variables(grid));
     private string[] _approvers = [];
@@ -39,7 +38,7 @@ internal sealed class LocalDesk(LocalVaultGrid grid, KeyId account) : IAsyncDisp
     public void Describe(Report report)
     {
         report.Json["approvers"] = new JsonArray([.. _approvers.Select(address => (JsonNode)address)]);
-        report.Json["agent"] = new JsonObject { ["address"] = $"http://{_agent}", ["tokenFile"] = TokenFile };
+        report.Json["agent"] = new JsonObject { ["address"] = _agent, ["tokenFile"] = TokenFile };
         report.Line($"the desk is up: {grid.Nodes.Count / grid.Clusters.Count()} nodes share the key '{account}'");
         if (!grid.IsLeft)
             report.Line($"the customer {Customer} has deposited {Deposit} ETH, and the payment {Invoice} waits for two approvals");
@@ -53,11 +52,13 @@ internal sealed class LocalDesk(LocalVaultGrid grid, KeyId account) : IAsyncDisp
             .Line("pay through the agent; a rule lets up to 1000 USD go to the address book without approvals:")
             .Line("")
             .Line(
-                $"  curl http://{_agent}/v1/wallet/accounts/{account}/payments "
+                $"  curl {_agent}/v1/wallet/accounts/{account}/payments "
                     + $"-H 'Authorization: Bearer {File.ReadAllText(TokenFile).Trim()}' --json '{order}'"
             )
             .Line("");
     }
+
+    public Task KeepUpAsync(CancellationToken cancellationToken) => _services.KeepUpAsync(grid, cancellationToken);
 
     public ValueTask DisposeAsync() => _services.DisposeAsync();
 
@@ -68,10 +69,10 @@ internal sealed class LocalDesk(LocalVaultGrid grid, KeyId account) : IAsyncDisp
             ["VAULTGRID_CONTEXT"] = Path.Combine(grid.Directory, "desk", "context.json"),
         };
 
-    // Several grids on a machine would race for the usual ports.
-    private int PortOr(int usual) => LocalServices.PortOr(grid.Address.Port == UsualRelayPort ? usual : null);
+    // Ports move with the relay's, so a grid that goes on has the same again, and a second grid has others.
+    private int PortOr(int usual) => LocalServices.PortOr(usual - UsualRelayPort + grid.Address.Port);
 
-    private async Task<string> StartApproverAsync(Invocation run, LocalAdmin admin, int place)
+    private Task<string> StartApproverAsync(Invocation run, LocalAdmin admin, int place)
     {
         string[] arguments =
         [
@@ -82,25 +83,23 @@ internal sealed class LocalDesk(LocalVaultGrid grid, KeyId account) : IAsyncDisp
             $"--port={PortOr(Approvers.ApproverCommand.DefaultPort + place)}",
             $"--hours={ushort.MaxValue}",
         ];
-        var lines = await _services.StartAsync($"approver-{place + 1}", arguments, run.Cancellation);
-        return lines.First(line => line.StartsWith(ConsoleField, StringComparison.Ordinal))[ConsoleField.Length..].Trim();
+        return _services.StartAsync($"approver-{place + 1}", arguments, run.Cancellation);
     }
 
     private async Task StartAgentAsync(Invocation run)
     {
         if (!File.Exists(TokenFile))
             DurableFile.Write(TokenFile, RandomNumberGenerator.GetHexString(32, lowercase: true) + "\n");
-        _agent = $"127.0.0.1:{PortOr(UsualAgentPort)}";
         string[] arguments =
         [
             "agent",
-            $"--wallet={_agent}",
+            $"--wallet=127.0.0.1:{PortOr(UsualAgentPort)}",
             $"--token-file={TokenFile}",
             $"--sweep={account}",
             $"--chain-node={grid.Chain!.Url}",
             $"--state={Path.Combine(grid.Directory, "desk", "agent")}",
         ];
-        _ = await _services.StartAsync("agent", arguments, run.Cancellation);
+        _agent = await _services.StartAsync("agent", arguments, run.Cancellation);
     }
 
     private async Task BeginDayAsync(Invocation run)

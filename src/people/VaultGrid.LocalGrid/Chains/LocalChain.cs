@@ -60,7 +60,11 @@ public sealed class LocalChain : IAsyncDisposable
         var port = options.Port == 0 ? FreePort.Take() : options.Port;
         DurableFile.CreateDirectory(directory);
         var chain = new LocalChain(
-            new LocalProcess("local chain", program, Anvil.Arguments(directory, port, options), Path.Combine(directory, "chain.log")),
+            new LocalProcess("local chain", program, Anvil.Arguments(directory, port, options), Path.Combine(directory, "chain.log"))
+            {
+                // Anvil saves its state when it is asked to stop. A chain that went back would contradict the wallet's books.
+                OrphanSignal = options.KeepsState ? "TERM" : "KILL",
+            },
             port,
             options.ChainId
         );

@@ -48,6 +48,9 @@ public sealed class LocalProcess : IAsyncDisposable
     /// <summary>Its process id; 0 while it does not run.</summary>
     public int Id => IsRunning ? _process!.Id : 0;
 
+    /// <summary>The signal that it gets when the process that started it dies.</summary>
+    internal string OrphanSignal { get; init; } = "KILL";
+
     /// <summary>How it ended, such as <c>ended with exit code 1</c>.</summary>
     internal string End =>
         _process?.ExitCode is > Signalled and var code
@@ -129,7 +132,7 @@ public sealed class LocalProcess : IAsyncDisposable
             var argument in (string[])
                 [
                     "--pdeathsig",
-                    "KILL",
+                    OrphanSignal,
                     "setsid",
                     "bash",
                     "--norc",
