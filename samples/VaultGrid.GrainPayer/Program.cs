@@ -15,7 +15,9 @@ var wallet = host.Services.GetRequiredService<IOwnCallWallet>();
 var stopping = host.Services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping;
 
 // Each line of the file is a payment.
-foreach (var line in File.ReadLines(args[0]).TakeWhile(_ => !stopping.IsCancellationRequested))
+var lines = File.ReadAllLines(args[0]).Where(line => !string.IsNullOrWhiteSpace(line)).ToList();
+var done = 0;
+foreach (var line in lines.TakeWhile(_ => !stopping.IsCancellationRequested))
 {
     if (line.Split(' ', StringSplitOptions.RemoveEmptyEntries) is not [var account, var id, var payee, var amount])
         throw new FormatException($"'{line}' is not ACCOUNT ID PAYEE AMOUNT");
@@ -34,12 +36,12 @@ foreach (var line in File.ReadLines(args[0]).TakeWhile(_ => !stopping.IsCancella
         paid = await wallet.PayAsync(account, order, default);
     }
 
+    done += paid.Refusal is null ? 1 : 0;
     if (paid.Is(out var payment, out var refusal))
         Console.WriteLine($"{id} is {payment.State}");
     else
         Console.WriteLine(refusal.Code.IsRetriable() ? $"{id} may be paid: run the file again" : $"{id} is refused: {refusal}");
 }
 
-var wasStopped = stopping.IsCancellationRequested;
 await host.StopAsync();
-return wasStopped ? 1 : 0;
+return done == lines.Count ? 0 : 1;

@@ -1,24 +1,21 @@
 """A custody backend on `vaultgrid agent --wallet`, with Python's standard library alone. See docs/more/agent.md.
 
-backend.py AGENT ACCOUNT  address CUSTOMER | sweep | pay ID PAYEE AMOUNT | listen PORT
+backend.py AGENT ACCOUNT  address CUSTOMER | sweep | pay ID PAYEE AMOUNT | withdraw ID PAYEE AMOUNT | listen PORT
 """
 import base64, hmac, http.client, http.server, json, pathlib, ssl, sys, time
 
 agent, account, command, *arguments = sys.argv[1:]
 wallet = f"/v1/wallet/accounts/{account}"
 
-def post(path, body, unless=None):
+def post(path, body):
     token = pathlib.Path("token").read_text().strip()
     connection = http.client.HTTPConnection(agent)
     connection.request("POST", path, json.dumps(body), {"Authorization": f"Bearer {token}", "Content-Type": "application/json"})
     answer = connection.getresponse()
     if pause := answer.getheader("Retry-After"):
         time.sleep(int(pause))
-        return post(path, body, unless)
-    if answer.status == 200:
-        return json.load(answer)
-    problem = answer.read().decode()
-    return None if json.loads(problem)["code"] == unless else sys.exit(problem)
+        return post(path, body)
+    return json.load(answer) if answer.status == 200 else sys.exit(answer.read().decode())
 
 def address(customer):
     print(post(f"{wallet}/addresses", {"references": [customer]})["items"][0]["address"])
@@ -27,10 +24,12 @@ def sweep():
     for moved in post(f"{wallet}/sweeps", {})["items"]:
         print(moved["state"], moved["amount"], moved["asset"])
 
-def pay(name, payee, amount):  # What the key's rules don't let this client pay goes to the administrators, under the same id.
-    path, order = f"{wallet}/payments", {"id": name, "to": payee, "amount": amount, "unlisted": True}  # Customers are in no address book.
-    payment = post(path, {**order, "callerSigns": True}, unless="policy.rules") or post(path, order)
-    print(payment.get("hash") or payment.get("requestId") or payment["state"])
+def pay(name, payee, amount, way="callerSigns"):  # Without people, as far as the key's rules allow.
+    payment = post(f"{wallet}/payments", {"id": name, "to": payee, "amount": amount, way: True})
+    print(payment.get("hash") or payment["state"] == "unsigned" and payment.get("requestId") or payment["state"])
+
+def withdraw(name, payee, amount):  # A customer is in no address book, so administrators approve.
+    pay(name, payee, amount, way="unlisted")
 
 class Receiver(http.server.BaseHTTPRequestHandler):
     def do_POST(self):
@@ -57,4 +56,4 @@ def listen(port):
     print("listening", flush=True)
     server.serve_forever()
 
-{"address": address, "sweep": sweep, "pay": pay, "listen": listen}[command](*arguments)
+{"address": address, "sweep": sweep, "pay": pay, "withdraw": withdraw, "listen": listen}[command](*arguments)

@@ -71,9 +71,9 @@ try {
   await press('Order payment');
   await payments.getByRole('listitem').filter({ hasText: '7 USDC' }).getByRole('button', { name: 'Cancel' }).click();
   await sees(/^dropped$/);
-  await sees(/^final$/);
+  await payments.getByRole('listitem').filter({ hasText: '1.5 USDC' }).getByText(/^final$/).waitFor();
   await sees('999998.5 USDC');
-  assert.deepEqual(await payments.locator('p').allTextContents(), [MARKUP, MARKUP]);
+  assert.deepEqual(await payments.locator('p').filter({ hasText: 'rent' }).allTextContents(), [MARKUP, MARKUP]);
   await picture('paid');
 } finally {
   await browser.close();

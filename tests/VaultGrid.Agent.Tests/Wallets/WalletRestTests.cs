@@ -23,7 +23,7 @@ public sealed class WalletRestTests(AgentGrid grid, WalletKey key) : IClassFixtu
     [Fact]
     public async Task Python_backend_takes_a_deposit_sweeps_it_pays_in_both_ways_and_hears_of_each()
     {
-        Assert.InRange(File.ReadLines(WalletDesk.Sample).Count(), 1, 60);
+        Assert.InRange(File.ReadLines(WalletDesk.Sample).Count(), 1, 59);
         await using var desk = await WalletDesk.StartAsync(grid, key, WalletKey.SweptPath, ether: 0);
         var heard = new ConcurrentQueue<string?>();
         using var receiver = Listen(desk, heard);
@@ -36,7 +36,7 @@ public sealed class WalletRestTests(AgentGrid grid, WalletKey key) : IClassFixtu
             await MineUntilAsync(() => "it is swept", SweepAsync);
 
             // What waits for people gives way, without being told to.
-            var request = await desk.BackendAsync("pay", "large", key.Acme, "2");
+            var request = await desk.BackendAsync("withdraw", "large", key.Acme, "2");
             Assert.StartsWith("0x", await desk.BackendAsync("pay", "small", "acme", "0.5"), StringComparison.Ordinal);
             await HearAsync("payment.final small 0.5");
             await grid.ApproveAsync(request);
@@ -116,8 +116,8 @@ public sealed class WalletRestTests(AgentGrid grid, WalletKey key) : IClassFixtu
 
         Assert.Equal("wallet.signature", await desk.BackendAsync("pay", "own", key.Acme, "1"));
         Assert.Equal("wallet.signature", await desk.BackendAsync("pay", "own-named", "acme", "1"));
-        Assert.Equal(Unverified, await desk.BackendAsync("pay", "approved", key.Acme, "2"));
-        Assert.Equal(Unverified, await desk.BackendAsync("pay", "approved-named", "acme", "2"));
+        Assert.Equal(Unverified, await desk.BackendAsync("withdraw", "approved", key.Acme, "2"));
+        Assert.Equal(Unverified, await desk.BackendAsync("withdraw", "approved-named", "acme", "2"));
         desk.Forge<Page<BookEntry>>(nameof(IWallet.GetAddressBookAsync), _ => new([new(key.Thief, ["book"], "acme")], null));
         Assert.Equal(Unverified, await desk.CodeAsync("address-book"));
 

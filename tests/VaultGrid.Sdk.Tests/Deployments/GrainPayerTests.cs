@@ -25,7 +25,7 @@ public sealed class GrainPayerTests(TwoSiloGrid grid)
         var orders = Path.Combine(grid.Local.Directory, "orders.txt");
         await File.WriteAllLinesAsync(
             orders,
-            Enumerable.Range(1, Payments).Select(id => $"{TwoSiloGrid.Account} grain-{id} {payee} 0.001"),
+            Enumerable.Range(1, Payments).Select(id => $"{TwoSiloGrid.Account} grain-{id} {payee} 0.001").Append(""),
             Cancel
         );
         var start = new ProcessStartInfo("env", grid.Program(Sample, orders))
@@ -45,7 +45,8 @@ public sealed class GrainPayerTests(TwoSiloGrid grid)
                 await silo.KillAsync();
         }
 
-        Assert.Equal(Payments, told.Count);
+        await sample.WaitForExitAsync(Cancel);
+        Assert.Equal((Payments, 0), (told.Count, sample.ExitCode));
         Assert.All(told, line => Assert.Matches("is (signed|sent|included|final)$", line));
         UInt256 all = Payments * 1_000_000_000_000_000UL;
         Assert.Equal(
