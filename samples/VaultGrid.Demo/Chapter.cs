@@ -35,12 +35,15 @@ internal sealed record Chapter(string Name, string Title, params Scene[] Scenes)
                 SharedKeyAct.PlayAsync,
                 "DKG, Schnorr, BLS and DiSE work while a node lies; shares are refreshed, reshared and repaired"
             ),
-            new Scene(SharedEcdsaAct.PlayAsync, "threshold ECDSA signs without a dead holder, and names a cheating one")
+            new Scene(SharedEcdsaAct.PlayAsync, "threshold ECDSA signs without a dead holder, names a cheating one, and pays an invoice")
         ),
         new(
             "remote",
             "Remote keys",
-            new Scene(RemoteAct.PlayAsync, "a user's own key is made, used and destroyed on an isolated node; the platforms see nothing")
+            new Scene(
+                RemoteAct.PlayAsync,
+                "a user's own key is made, used and destroyed on an isolated node; platforms carry it all sealed"
+            )
         ),
         new(
             "dpk",

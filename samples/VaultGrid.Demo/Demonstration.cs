@@ -3,8 +3,8 @@ using VaultGrid.Crypto.Ethereum;
 namespace VaultGrid.Demo;
 
 /// <summary>
-/// The main job, and then the five systems. Everything goes through the relay with mutual TLS, or, where a hostile silo is played, through an enclave's own
-/// socket.
+/// The main job, and then the five systems. Everything goes through the relay with mutual TLS, or, where a hostile silo is played,
+/// through an enclave's own socket.
 /// </summary>
 internal static class Demonstration
 {
@@ -63,8 +63,12 @@ internal static class Demonstration
             await (only is null ? PlayAllAsync(stage) : PlayAtLengthAsync(stage, only));
             await stage.Record.WriteAsync(output, grid, cancellationToken);
 
-            narrator.Act($"{stage.Record.Signatures} signatures and {stage.Record.Refusals} refusals, all as they should be");
-            narrator.Say($"everything to check them with: {Path.GetRelativePath(Environment.CurrentDirectory, output.FullName)}");
+            narrator.Act("Everything went as it should");
+            var record = Path.GetRelativePath(Environment.CurrentDirectory, output.FullName);
+            if (stage.Record.Signatures + stage.Record.Refusals > 0)
+                narrator.Say(
+                    $"{record} has {stage.Record.Signatures} of the grid's signatures and {stage.Record.Refusals} refusals, to check elsewhere"
+                );
             narrator.Say("next: 'make up' starts a desk that you can click through");
             return 0;
         }

@@ -11,7 +11,7 @@ internal static class ClusterKeyAct
         narrator.Done("key 'treasury' in every cluster: signs Ethereum transactions, two of three administrators, nothing else");
         await grid.CreateKeyAsync(Stage.Cluster(2), NotaryPolicy(grid), stage.Cancellation);
         narrator.Done("key 'notary' in cluster 2: its policy also allows raw digests");
-        narrator.Say("these are copied keys, whole on every node; funds belong under a shared key");
+        narrator.Say("these are copied keys (B), whole on every node; funds belong under a shared key");
         foreach (var cluster in grid.Clusters)
         {
             var account = await stage.AccountAsync(cluster.Number, Stage.Treasury, Stage.Account);

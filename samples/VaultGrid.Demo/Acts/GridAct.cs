@@ -10,7 +10,7 @@ internal static class GridAct
         await grid.StartAsync(stage.Cancellation);
         narrator.Done($"{grid.Nodes.Count} enclaves answer at their sockets, the relay at {grid.Address.Authority} (mutual TLS 1.3)");
 
-        narrator.Act("Every node makes its device key, asks for a certificate, and is pinned to the Root CA and the administrators");
+        narrator.Act("Every node makes its device key (D), asks for a certificate, and is pinned to the Root CA and the administrators");
         await grid.CertifyAsync(stage.Cancellation);
         await grid.FormClustersAsync(stage.Cancellation);
         narrator.Done($"{grid.Nodes.Count} nodes are certified; administrators approved who belongs to which cluster");

@@ -30,7 +30,7 @@ internal static class PaymentAct
         );
         _ = await grid.OpenFundedAccountAsync(Cluster, key, stage.Cancellation);
         await DepositAsync(stage);
-        await PayApprovedAsync(stage);
+        await PayApprovedAsync(stage, Account);
 
         var opened = await OwnCallPayer.OpenAsync(grid.Client, grid.Identity, Account, grid.NewVerifier(), stage.Cancellation);
         var backend = Stage.Must(opened, "the backend's own calls");
@@ -38,6 +38,29 @@ internal static class PaymentAct
         var refused = await backend.PayAsync(theft, stage.Cancellation);
         stage.Refused("the backend alone, for a payee outside the address book", refused, RefusalCode.PolicyRules, isBrief: true);
         await PayWithoutNodeAsync(stage, backend);
+    }
+
+    public static async Task PayApprovedAsync(Stage stage, string account)
+    {
+        var (narrator, wallet) = (stage.Narrator, stage.Grid.Client.Wallet);
+        await stage.Grid.Chain!.AutomineAsync(false, stage.Cancellation);
+        var payment = Stage.Must(await wallet.SendAsync(account, Invoice, stage.Cancellation), "the order");
+        narrator.Done($"the backend orders {payment.Amount} {payment.Asset} for {payment.To}");
+        foreach (var approval in await stage.Requests.ApproveFiledAsync(payment.RequestId!.Value, Stage.Quorum, stage.Cancellation))
+            Stage.Must(await stage.Grid.Client.ApproveAsync(payment.RequestId.Value, approval, stage.Cancellation), "an approval");
+        payment = await UntilAsync(stage, payment, PaymentStates.Sent);
+        narrator.Done("two administrators approve; the enclaves check that, and sign");
+
+        var faster = await wallet.SpeedUpAsync(account, payment.Id, new() { Replaces = payment.Hash }, stage.Cancellation);
+        payment = await UntilAsync(stage, Stage.Must(faster, "speeding up"), PaymentStates.Sent);
+        narrator.Done("no block comes, so the fee is raised within the approved ceiling");
+        if (Stage.Must(await wallet.SendAsync(account, Invoice, stage.Cancellation), "the same order").Hash != payment.Hash)
+            throw new DemonstrationFailedException("the invoice was paid twice");
+        narrator.Done("the same order again, as after a time-out, is the same payment");
+
+        payment = await MineAsync(stage, payment, Invoice);
+        narrator.Done($"it is mined and final in block {payment.Block!.Number}; the chain's own receipt shows the transfer");
+        await stage.Grid.Chain.AutomineAsync(true, stage.Cancellation);
     }
 
     private static async Task DepositAsync(Stage stage)
@@ -53,28 +76,6 @@ internal static class PaymentAct
         )
             await Task.Delay(TimeSpan.FromMilliseconds(100), patience.Token);
         stage.Narrator.Done($"the customer alice deposits 2 ETH at {address}");
-    }
-
-    private static async Task PayApprovedAsync(Stage stage)
-    {
-        var (narrator, wallet) = (stage.Narrator, stage.Grid.Client.Wallet);
-        await stage.Grid.Chain!.AutomineAsync(false, stage.Cancellation);
-        var payment = Stage.Must(await wallet.SendAsync(Account, Invoice, stage.Cancellation), "the order");
-        narrator.Done($"the backend orders {payment.Amount} {payment.Asset} for {payment.To}");
-        foreach (var approval in await stage.Requests.ApproveFiledAsync(payment.RequestId!.Value, Stage.Quorum, stage.Cancellation))
-            Stage.Must(await stage.Grid.Client.ApproveAsync(payment.RequestId.Value, approval, stage.Cancellation), "an approval");
-        payment = await UntilAsync(stage, payment, PaymentStates.Sent);
-        narrator.Done("two administrators approve; the enclaves check that, and sign");
-
-        var faster = await wallet.SpeedUpAsync(Account, payment.Id, new() { Replaces = payment.Hash }, stage.Cancellation);
-        payment = await UntilAsync(stage, Stage.Must(faster, "speeding up"), PaymentStates.Sent);
-        narrator.Done("no block comes, so the fee is raised within the approved ceiling");
-        if (Stage.Must(await wallet.SendAsync(Account, Invoice, stage.Cancellation), "the same order").Hash != payment.Hash)
-            throw new DemonstrationFailedException("the invoice was paid twice");
-        narrator.Done("the same order again, as after a time-out, is the same payment");
-
-        payment = await MineAsync(stage, payment, Invoice);
-        narrator.Done($"it is mined and final in block {payment.Block!.Number}; the chain's own receipt shows the transfer");
     }
 
     private static async Task PayWithoutNodeAsync(Stage stage, OwnCallPayer backend)

@@ -33,6 +33,10 @@ internal static class SharedEcdsaAct
         narrator.Done($"node {Cheat} was named: {(await SignUntilNamedAsync(stage, key)).Why}");
         narrator.Done($"nodes {First} and {Lost} signed without it, for the same address");
         door.BeHonest();
+
+        narrator.Act("The wallet pays from that key, whose holders are in three clusters");
+        var account = await grid.OpenFundedAccountAsync(First.Cluster, Name, stage.Cancellation);
+        await PaymentAct.PayApprovedAsync(stage, account.Name);
     }
 
     // Holders take turns, and a cheat is caught only when it is asked.

@@ -22,7 +22,8 @@ internal static class ThresholdAct
         await KillAsync(stage, 2);
         var together = await SignAsync(stage, key, subject, "clusters 1 and 3 together");
         Expect(together, 1, 3);
-        narrator.Done($"clusters 1 and 3 signed the transaction for {together.Address}; neither of them holds the private key");
+        narrator.Done($"clusters 1 and 3 signed the transaction for {together.Address}; neither of them stores the private key");
+        narrator.Say("each has its part (T) and the Paillier key (P); a single compromised enclave breaks this scheme, unlike a shared key");
 
         narrator.Act("A cluster dies, and the next signature still comes");
         await ReviveAsync(stage, 2);
@@ -93,6 +94,7 @@ internal static class ThresholdAct
                 .Select(node => stage.Grid.RestartAsync(node.Id, stage.Cancellation))
         );
         await stage.Grid.SynchroniseAsync(Stage.Cluster(cluster), stage.Cancellation);
+        stage.Narrator.Say($"cluster {cluster} is back");
     }
 
     private static void Expect(SignatureStatus signature, params uint[] clusters)
