@@ -10,7 +10,7 @@ public sealed partial class SharedMechanismTests
     [
         "KeyRing", // secret keys, which are wiped, with a quota for each peer
         "NonceCache", // batches of single-use nonces, oldest first
-        "PaymentsUnderWay", // orders that may hold a nonce, oldest first
+        "OrderGate", // orders that may hold a nonce, oldest first
         "RecentPayments", // detects repeated payments, and drops the lasting ones last
         "RequestStore", // mirrors files, and drops only signed requests
         "SeenRequests", // the start times of ceremonies, oldest first
