@@ -39,7 +39,7 @@ public sealed class LostCatalogueTests
         _ = await site.Grid.SynchroniseAsync(VaultSite.Cluster, VaultSite.Cancellation);
 
         calls.Misreports = (node, status) =>
-            node.Index == 3 ? status with { Keys = [.. status.Keys.Select(key => key with { Kind = KeyKind.Ecdsa })] } : status;
+            node.Index == 3 ? status with { Keys = [.. Enumerable.Repeat(status.Keys[0] with { Kind = KeyKind.Ecdsa }, 3)] } : status;
         _ = await site.Grid.GetClusterAsync(VaultSite.Cluster, VaultSite.Cancellation);
 
         await site.DoAsync(site.Admins.ChangePolicy(site.Key, site.Policy, site.Policy.Next()), site.Policy.Next().ToUtf8());

@@ -210,13 +210,16 @@ internal sealed class SharedKeyExecutor(
     private async Task<bool> IsSharedAsync(Hash256 key, CancellationToken cancellationToken) =>
         (await GrainOf(key).GetPolicyAsync(cancellationToken)).Value is not null;
 
-    // The catalogue may lack the key, and the other executors take one node's word for a whole cluster. One liar is outvoted.
-    private async Task<bool> IsHeldInSharesAsync(Request request, CancellationToken cancellationToken) =>
-        (await AttachedNodes.ReportsAsync(grains, cancellationToken))
+    // The catalogue may lack the key, and the other executors take one node's word for a whole cluster.
+    // Each node that tells the key's kind has one vote, so a liar is outvoted. In a tie, the stricter way is taken.
+    private async Task<bool> IsHeldInSharesAsync(Request request, CancellationToken cancellationToken)
+    {
+        var votes = (await AttachedNodes.ReportsAsync(grains, cancellationToken))
             .Where(node => (request.Clusters?.All ?? [request.Cluster]).Contains(node.Node.Cluster))
-            .SelectMany(node => node.Keys)
-            .Where(held => held.Key == request.ExistingKey())
-            .Sum(held => KeyDiscovery.IsShared(held) ? 1 : -1) > 0;
+            .SelectMany(node => node.Keys.Where(held => held.Key == request.ExistingKey() && held.Kind is not null).Take(1))
+            .ToList();
+        return votes.Count > 0 && 2 * votes.Count(KeyDiscovery.IsShared) >= votes.Count;
+    }
 
     private ISharedKeyGrain GrainOf(Hash256 key) => grains.GetGrain<ISharedKeyGrain>(key.ToString());
 }
