@@ -17,9 +17,10 @@ internal sealed class PaymentPipeline(AccountState state, PaymentSigning signing
     public async Task<Payment> SignAndSendForCallerAsync(Payment payment, CancellationToken cancellationToken)
     {
         payment = await SignAndSendAsync(payment, skipsBackoff: false, cancellationToken);
-        if (payment.State == PaymentState.AwaitsNode)
-            await sending.WhileBackloggedAsync();
-        return payment;
+        if (payment.State != PaymentState.AwaitsNode)
+            return payment;
+        await sending.WhileBackloggedAsync();
+        return await state.GetAsync(payment.Id);
     }
 
     public async Task SignAndSendDueAsync(CancellationToken cancellationToken)

@@ -56,7 +56,9 @@ public sealed class TransactionCallers
         {
             var callers = new List<EthereumAddress>();
             Collect(pays, callers);
-            return callers.Count == 0 ? null : new(callers.Distinct());
+
+            // The signer stays last, also where its code is called on the way (EIP-7702).
+            return callers.Count == 0 ? null : new(Enumerable.Reverse(callers).Distinct().Reverse());
         }
 
         private static bool TookEffect(JsonElement call) =>
