@@ -83,7 +83,7 @@ internal static class PaymentAct
         await stage.Grid.Node(Lost).Process.KillAsync();
         var order = Invoice with { Id = "invoice-18", Amount = "900", Purpose = "invoice 18" };
         var payment = Stage.Must(await backend.PayAsync(order, stage.Cancellation), "a payment that a rule allows");
-        _ = await MineAsync(stage, await UntilAsync(stage, payment, PaymentStates.Sent), order);
+        _ = await MineAsync(stage, await UntilAsync(stage, payment, PaymentStates.Included), order);
         stage.Narrator.Done($"node {Lost} dies; the other two pay {order.Amount} {order.Asset}, which a rule allows without approvals");
         await stage.Grid.RestartAsync(Lost, stage.Cancellation);
         _ = await stage.Grid.SynchroniseAsync(Cluster, stage.Cancellation);
