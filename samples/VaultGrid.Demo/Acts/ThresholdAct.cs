@@ -23,7 +23,9 @@ internal static class ThresholdAct
         var together = await SignAsync(stage, key, subject, "clusters 1 and 3 together");
         Expect(together, 1, 3);
         narrator.Done($"clusters 1 and 3 signed the transaction for {together.Address}; neither of them stores the private key");
-        narrator.Say("each has its part (T) and the Paillier key (P); a single compromised enclave breaks this scheme, unlike a shared key");
+        narrator.Say(
+            "each has its part (T) and the Paillier key (P); a single compromised enclave breaks this scheme, unlike a shared key"
+        );
 
         narrator.Act("A cluster dies, and the next signature still comes");
         await ReviveAsync(stage, 2);
