@@ -5,6 +5,9 @@ namespace VaultGrid.LocalGrid;
 /// <summary>What a grid on this machine looks like.</summary>
 public sealed record LocalGridOptions
 {
+    /// <summary>The relay's port for people, beside which the console and a desk have their usual ones.</summary>
+    public const int UsualPort = 8443;
+
     /// <summary>
     /// Where CAs, key files, stores and logs go, and stay once the grid is made: one that was left there goes on (<see cref="LeftGrid"/>).
     /// </summary>

@@ -19,6 +19,8 @@ public sealed partial class LocalVaultGrid
             ? [Model.Effects.Token.Parse($"eip155:31337/{PlayMoney.Contract} {PlayMoney.Symbol} {PlayMoney.Decimals}").Value]
             : [];
 
+    private LocalChain OwnChain => Chain ?? throw new InvalidOperationException("The grid has no chain of its own.");
+
     /// <summary>The grid's own chain, once it is started; null without <see cref="LocalGridOptions.Chain"/>.</summary>
     public LocalChain? Chain { get; private set; }
 
@@ -27,7 +29,7 @@ public sealed partial class LocalVaultGrid
     /// </summary>
     public async Task<WalletAccountStatus> OpenFundedAccountAsync(ClusterId cluster, KeyId key, CancellationToken cancellationToken)
     {
-        var chain = Chain ?? throw new InvalidOperationException("The grid has no chain of its own.");
+        var chain = OwnChain;
         var opening = new AccountOpening
         {
             Name = key.ToString(),
@@ -47,7 +49,7 @@ public sealed partial class LocalVaultGrid
                 .IsZero
         )
             return account;
-        await chain.FundAsync(address, chain.Settings().Assets()[0].ParseAmount("100").Value, cancellationToken).ConfigureAwait(false);
+        await chain.FundAsync(address, WeiOf("100"), cancellationToken).ConfigureAwait(false);
         await chain.MintAsync(PlayMoney, address, PlayMoney.ParseAmount("1000000").Value, cancellationToken).ConfigureAwait(false);
 
         // Until it is in a final block, the money would be unexplained in books that begin.
@@ -58,13 +60,15 @@ public sealed partial class LocalVaultGrid
     /// <summary>Gives a customer a deposit address, and has the customer pay so many ETH to it. Answers the address.</summary>
     public async Task<string> DepositAsync(string account, string customer, string ether, CancellationToken cancellationToken)
     {
-        var chain = Chain ?? throw new InvalidOperationException("The grid has no chain of its own.");
+        var chain = OwnChain;
         var given = await Client.Wallet.GetAddressesAsync(account, [customer], NewVerifier(), cancellationToken).ConfigureAwait(false);
         var address = Steps.Done(given, $"the address of {customer}")[0].Address;
-        var transfer = new EvmCall(EthereumAddress.Parse(address).Value) { Value = chain.Settings().Assets()[0].ParseAmount(ether).Value };
+        var transfer = new EvmCall(EthereumAddress.Parse(address).Value) { Value = WeiOf(ether) };
         await chain.TransactAsync(transfer, cancellationToken).ConfigureAwait(false);
         return address;
     }
+
+    private UInt256 WeiOf(string ether) => OwnChain.Settings().Assets()[0].ParseAmount(ether).Value;
 
     private async Task StartChainAsync(LocalChainOptions options, CancellationToken cancellationToken)
     {

@@ -21,7 +21,7 @@ internal sealed class GridUpCommand()
         "--sites N",
         "Bring up this many whole grids under the same Root, each with its own administrators and a single node, and no key"
     );
-    private readonly Option<int> _port = Inputs.Optional("--port", "Port of the relay; 0 takes a free port", 8443);
+    private readonly Option<int> _port = Inputs.Optional("--port", "Port of the relay; 0 takes a free port", LocalGridOptions.UsualPort);
     private readonly Option<int> _consolePort = Inputs.Optional<int>(
         "--console-port PORT",
         "Port of the web console on localhost [default: as before, 8444 beside 8443, or a free port]"

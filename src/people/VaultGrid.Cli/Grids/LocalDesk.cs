@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using System.Text.Json.Nodes;
 using VaultGrid.Client;
 using VaultGrid.LocalGrid;
@@ -8,8 +7,8 @@ namespace VaultGrid.Cli.Grids;
 /// <summary>What <c>grid up --desk</c> adds to a grid: two approvers, the agent, a deposit and a payment that waits.</summary>
 internal sealed class LocalDesk(LocalVaultGrid grid, KeyId account) : IAsyncDisposable
 {
-    private const int UsualRelayPort = 8443,
-        UsualAgentPort = 8550;
+    private const int UsualAgentPort = 8550,
+        TokenBytes = 16;
 
     private const string Customer = "alice",
         Deposit = "2",
@@ -70,7 +69,7 @@ internal sealed class LocalDesk(LocalVaultGrid grid, KeyId account) : IAsyncDisp
         };
 
     // Ports move with the relay's, so a grid that goes on has the same again, and a second grid has others.
-    private int PortOr(int usual) => LocalServices.PortOr(usual - UsualRelayPort + grid.Address.Port);
+    private int PortOr(int usual) => LocalServices.PortOr(usual - LocalGridOptions.UsualPort + grid.Address.Port);
 
     private Task<string> StartApproverAsync(Invocation run, LocalAdmin admin, int place)
     {
@@ -88,8 +87,7 @@ internal sealed class LocalDesk(LocalVaultGrid grid, KeyId account) : IAsyncDisp
 
     private async Task StartAgentAsync(Invocation run)
     {
-        if (!File.Exists(TokenFile))
-            DurableFile.Write(TokenFile, RandomNumberGenerator.GetHexString(32, lowercase: true) + "\n");
+        PrivateFile.Make(TokenFile, TokenBytes, isText: true);
         string[] arguments =
         [
             "agent",

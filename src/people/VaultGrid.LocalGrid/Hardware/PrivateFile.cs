@@ -3,7 +3,7 @@ using System.Security.Cryptography;
 namespace VaultGrid.LocalGrid;
 
 /// <summary>Files with fresh secrets of a development grid, for their owner alone.</summary>
-internal static class PrivateFile
+public static class PrivateFile
 {
     /// <summary>Writes random bytes, or their hex, into a file that isn't there yet.</summary>
     public static void Make(string path, int length, bool isText = false)

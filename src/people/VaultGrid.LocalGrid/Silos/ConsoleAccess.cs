@@ -7,15 +7,17 @@ namespace VaultGrid.LocalGrid;
 /// </summary>
 internal static class ConsoleAccess
 {
-    private const int UsualRelayPort = 8443,
-        UsualPort = 8444,
+    private const int UsualPort = 8444,
         TokenBytes = 16;
 
     /// <summary>Policies name the console's port for their passkeys, so a grid that goes on keeps it where it can.</summary>
     public static int ChoosePort(int asked, int? before, int relayPort)
     {
         if (asked == 0)
-            return (before ?? (relayPort == UsualRelayPort ? UsualPort : null)) is { } liked && liked != relayPort && FreePort.IsFree(liked)
+            return
+                (before ?? (relayPort == LocalGridOptions.UsualPort ? UsualPort : null)) is { } liked
+                && liked != relayPort
+                && FreePort.IsFree(liked)
                 ? liked
                 : FreePort.Take();
         FreePort.Demand(asked, "the console");
