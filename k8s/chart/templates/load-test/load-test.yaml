@@ -1,4 +1,4 @@
-{{- /* One run of the load harness: docs/operate/load-test.md. */}}
+{{- /* One run of the load harness: k8s/README.md. */}}
 {{- if eq .Values.part "load-test" }}
 {{- $load := .Values.loadTest }}
 {{- $_ := required "images.registry is empty; give the values of the release" .Values.images.registry }}
