@@ -69,8 +69,7 @@ internal sealed partial class SharedKeyGrain
     {
         if (!Known().Is(out var key, out _))
             return false;
-        var isFirst = !_hasRemembered;
-        if (isFirst)
+        if (!_hasRemembered)
             await kept.WriteAsync(state => state.WithForgotten(key.Version), cancellationToken);
         _hasRemembered = true;
         await RenewVoucherAsync(cancellationToken);
@@ -83,8 +82,8 @@ internal sealed partial class SharedKeyGrain
         if (kept.State.IsDeleted)
             return kept.State.IsOver;
 
-        // A database that was restored may be behind the holders in anything; later a grid that is alone misses only versions, in a crash.
-        var survey = isFirst ? await CatchUpAsync(key, cancellationToken) : await SurveyAsync(key, cancellationToken);
+        // A grid that is alone misses only versions, in a crash.
+        var survey = await SurveyAsync(key, cancellationToken);
         await LearnVersionAsync(survey.Census, survey.Key, cancellationToken);
         foreach (var said in survey.Census.Told.Select(entry => entry.Said).OfType<ShareStatement>())
             await SpreadVersionAsync(said, cancellationToken);

@@ -15,13 +15,16 @@ internal sealed partial class SharedKeyGrain
     private bool _hasOwnEvidence;
     private int _evidenceTurn;
 
+    // A database that went back may be behind the holders in anything, so each activation asks them until it has learnt all once.
+    private bool _hasCaughtUp;
+
     // A change of policy that was told as failed may take effect all the same: answers get lost, and a step waits for its witnesses.
     private bool _isPolicyInDoubt;
 
     private bool IsAcrossSites(KnownKey key) => desk.IsAcrossSites(key.Nodes);
 
     // A holder that was away during a restore may return with a policy that the restore missed.
-    private bool MayChangeUnseen(KnownKey key) => IsAcrossSites(key) || key.WasRestored || _isPolicyInDoubt;
+    private bool MayChangeUnseen(KnownKey key) => !_hasCaughtUp || IsAcrossSites(key) || key.WasRestored || _isPolicyInDoubt;
 
     // A grid that is alone finds its keys at its clusters' checks: every other key's first signature asks here too.
     private async ValueTask<Outcome<KnownKey>> FindAsync(CancellationToken cancellationToken) =>
@@ -93,9 +96,10 @@ internal sealed partial class SharedKeyGrain
 
         // Other holders or devices speak for the key now.
         var now = Known().Value;
-        return now.Version.Number > key.Version.Number || !now.Holders.SequenceEqual(key.Holders)
-            ? await CatchUpAsync(now, cancellationToken)
-            : _lastSurvey = new Survey(now, census, holdings);
+        if (now.Version.Number > key.Version.Number || !now.Holders.SequenceEqual(key.Holders))
+            return await CatchUpAsync(now, cancellationToken);
+        _hasCaughtUp = true;
+        return _lastSurvey = new Survey(now, census, holdings);
 
         bool IsOwnHolder(NodeId node) => IsAcrossSites(key) && desk.Sites.IsLocal(node);
     }
