@@ -44,7 +44,7 @@ internal sealed class QueuedChanges(KeptKey key, Estate estate)
         }
     }
 
-    private async Task<(RequestId Id, KeyPolicy Next)> FileAsync(KeyPolicy basis, Outcome<KeyPolicy> change, IReadOnlyList<NodeId> holders)
+    public async Task<(RequestId Id, KeyPolicy Next)> FileAsync(KeyPolicy basis, Outcome<KeyPolicy> change, IReadOnlyList<NodeId> holders)
     {
         var next = await Task.FromResult(change).OrSetback();
         var request = RequestDocument.Of(Administrators.For(estate.Admins.Papers.ChangePolicy(key.Key, basis, next), holders));
@@ -54,7 +54,7 @@ internal sealed class QueuedChanges(KeptKey key, Estate estate)
     }
 
     // Only from here on may it be in force, so a change that another's approval enacts breaks a promise.
-    private async Task ApproveAsync((RequestId Id, KeyPolicy Next) change)
+    public async Task ApproveAsync((RequestId Id, KeyPolicy Next) change)
     {
         estate.Judge.Order.Executing(change.Next);
         _ = await estate.Admins.ApproveAsync(estate.Home, change.Id).WhyNot();

@@ -75,11 +75,9 @@ internal sealed partial class ApprovalRequestGrain : IRemindable
         }
     }
 
-    // A delay of the rules ends, a limit gets room, a screener answers, rights come back.
+    // A screener may answer, and rights come back.
     private static bool MayPassWithSameApprovals(Refusal refusal) =>
-        refusal.Code.IsRetriable()
-        || refusal.Hold is SigningHold.Deferred or SigningHold.Blocked
-        || refusal.Code == RefusalCode.CallerRefused;
+        RequestDecisions.IsTemporary(refusal) || refusal.Hold == SigningHold.Blocked || refusal.Code == RefusalCode.CallerRefused;
 
     [LoggerMessage(EventId = 4640, Level = LogLevel.Warning, Message = "Request {Request} could not be executed; it will be tried again")]
     private static partial void LogNotExecuted(ILogger logger, Exception exception, RequestId request);

@@ -39,6 +39,10 @@ internal static class RequestDecisions
     public static bool IsSame(RequestReport filed, SubmitRequest command) =>
         PublicBytes.Equal(filed.Request.Span, command.Request.Span) && PublicBytes.Equal(filed.Document.Span, command.Document.Span);
 
+    /// <summary>True if what was refused may be done later under the same approvals: a node is ready again, or a delay has ended.</summary>
+    public static bool IsTemporary(Refusal refusal) =>
+        refusal.Code.IsRetriable() || refusal.Code.Cause() == RefusalCause.NodeUnavailable || refusal.Hold == SigningHold.Deferred;
+
     /// <summary>True where some clusters have destroyed a key in time and others have not: they still have to, however late.</summary>
     public static bool IsBegunDeletion(RequestReport report) =>
         report is { State: RequestState.Open, Action: "delete-key" } && report.Parts.Any(part => part.Node is not null);

@@ -150,7 +150,7 @@ internal sealed class PaymentSigning(
         var answer = await requests.ExecuteWithApprovalsAsync(payment, version, covering.Approvals, cancellationToken);
         if (answer.ToOutcome().Is(out var done, out var refusal))
             return await results.RecordClosedRequestAsync(payment, version, done);
-        if (SigningSchedule.IsTemporaryRefusal(refusal))
+        if (RequestDecisions.IsTemporary(refusal))
             return await results.RecordWaitReasonAsync(payment, version, refusal);
         return await dropper.DropPendingAsync(payment, refusal.Detail, cancellationToken);
     }

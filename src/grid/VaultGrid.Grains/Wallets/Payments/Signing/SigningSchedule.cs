@@ -22,9 +22,6 @@ internal sealed class SigningSchedule
     public static bool IsBackingOff(RequestReport? report, DateTimeOffset now) =>
         report?.Refusal?.ToRefusal() is { } refusal && !refusal.Code.IsRetriable() && now.IsWithin(BackoffAfter(refusal), report.Changed);
 
-    /// <summary>True if a refused transaction may still be signed later under the same approvals.</summary>
-    public static bool IsTemporaryRefusal(Refusal refusal) => refusal.Code.IsRetriable() || refusal.Hold == SigningHold.Deferred;
-
     public void PostponeRequest(RequestId request) => _parked[request] = (++_lastPosition, default);
 
     /// <summary>Parks a request that a check has refused. A check that asks other servers isn't repeated at each poll.</summary>

@@ -1,0 +1,51 @@
+using VaultGrid.Simulation;
+
+namespace VaultGrid.Grains.Tests.Desks;
+
+/// <summary>Changes of a shared key's policy that meet a mishap, after which nobody helps.</summary>
+[OnLoop, Long]
+public sealed class InterruptedChangeTests : PayingDeskTests
+{
+    private SharedKey Key => (SharedKey)Scene.Key;
+
+    [Fact]
+    public async Task Key_learns_the_changes_that_a_failover_lost_although_its_first_try_fails()
+    {
+        await OpenPayingDeskAsync("evm+slow-polls");
+        var site = Desk.Estate.Home;
+        var copy = site.Database.Copy();
+        await PolicyChanges.ChangePriceAsync(Scene, site, times: 2);
+        var (inForce, _) = await Key.DescribeAsync(site);
+
+        // The refresh's write fails, so the key's grain starts anew. The prices' grain fails its own first write only after that.
+        site.Database.GoBackTo(copy);
+        Desk.Estate.Troubles[Part.Grid].IsSet = true;
+        await InsistAsync("a refresh", () => Key.RefreshAsync(site));
+        await World.SleepAsync(60);
+
+        Assert.Equal(inForce.Number, (await Key.DescribeAsync(site)).Policy.Number);
+    }
+
+    [Fact]
+    public async Task Approved_change_takes_effect_once_the_holders_are_no_longer_held()
+    {
+        await OpenPayingDeskAsync("evm+slow-polls");
+        var (site, holders) = (Desk.Estate.Home, Desk.Estate.Enclaves.ToList());
+        var (inForce, nodes) = await Key.DescribeAsync(site);
+        var change = await Key.Queue.FileAsync(inForce, PolicyChanges.NextPrice(Scene, inForce), nodes);
+        Desk.Estate.Troubles[Part.Grid].IsSet = true;
+
+        // A node that starts alone is held until the others answer.
+        holders.ForEach(holder => holder.Kill());
+        holders[0].Start();
+        await Key.Queue.ApproveAsync(change);
+        await World.SleepAsync(10);
+        Assert.Equal("phase.refused", (await StatusAsync()).Refusal?.Code);
+
+        holders[1..].ForEach(holder => holder.Start());
+        await World.SleepAsync(130);
+        Assert.Equal("done", (await StatusAsync()).State);
+
+        Task<RequestStatus> StatusAsync() => site.Grid.GetRequestAsync(change.Id, Cancellation).OrSetback();
+    }
+}
