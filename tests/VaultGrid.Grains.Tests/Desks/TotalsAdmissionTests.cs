@@ -77,6 +77,26 @@ public sealed class TotalsAdmissionTests : PayingDeskTests
     }
 
     [Fact]
+    public async Task Approved_payment_does_not_take_the_room_of_an_earlier_one_whose_signature_failed()
+    {
+        await OpenPayingDeskAsync("evm+cluster-key+quorum-total+slow-polls");
+        PaymentStatus[] asked = [await AskAsync("earlier", "6"), await AskAsync("later", "6")];
+        await Scene.Freezing.BeginAsync(client: null);
+        Scene.Freezing.Hide();
+
+        await ApproveAsync(asked[0]);
+        await World.SleepAsync(10);
+        await ApproveAsync(asked[1]);
+        await World.SleepAsync(60);
+
+        var waiting = await GetAsync("later");
+        Assert.Equal((null, ReasonKind.EarlierPayment), (waiting.Nonce, waiting.Reason?.Kind));
+        Assert.Contains("behind payment earlier", await AlarmAsync(), StringComparison.Ordinal);
+        await Scene.Freezing.LiftAsync();
+        await UntilAsync("earlier", Final);
+    }
+
+    [Fact]
     public async Task Approved_payment_gets_no_nonce_while_a_keeper_does_not_state_its_count()
     {
         await OpenPayingDeskAsync("evm+quorum-total+slow-polls");

@@ -79,8 +79,8 @@ internal sealed partial class ProgressJudge(Business business)
 
     private Withdrawal? BlockerOf(Withdrawal one)
     {
-        // A refusal for the sake of an earlier payment tells no nonce of the order's own.
-        var nonce = one is { Status: null, Told: Cause.EarlierPayment } ? long.MaxValue : one.Nonce;
+        // An order that is refused or gives way for the sake of an earlier payment has no nonce of its own.
+        var nonce = one is { Nonce: null, Told: Cause.EarlierPayment } ? long.MaxValue : one.Nonce;
         return Open.Where(other => other.Account == one.Account && other.Nonce < nonce && !IsDue(other)).MinBy(other => other.Nonce);
     }
 

@@ -1,7 +1,7 @@
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>
-/// Raises the account's alarm when signed payments wait and the chain's next nonce doesn't move. The alarm names the payment with that
+/// Raises the account's alarm when payments wait for others and the chain's next nonce doesn't move. The alarm names the payment with that
 /// nonce, and the action that frees the account.
 /// </summary>
 internal sealed class StandstillWatch(IChainAccount onChain, AccountState state, TimeProvider time)
@@ -12,7 +12,7 @@ internal sealed class StandstillWatch(IChainAccount onChain, AccountState state,
     // For a transaction in the nodes' mempools that has no known obstacle.
     private static readonly TimeSpan MempoolPatience = TimeSpan.FromMinutes(10);
 
-    // The chain's next nonce and its newest signed transaction, and since when signed payments have waited for those.
+    // The chain's next nonce and its newest signed transaction, and since when payments have waited for those.
     private (ulong Nonce, string? Hash)? _head;
     private DateTimeOffset? _since;
 
@@ -27,6 +27,8 @@ internal sealed class StandstillWatch(IChainAccount onChain, AccountState state,
             await state.ChangeAccountAsync(row => row with { StandstillAlarm = alarm });
     }
 
+    private static bool IsKeptFromNonce(Payment payment) => payment.GivesWay && payment.WaitReason()?.Kind == ReasonKind.EarlierPayment;
+
     private static TimeSpan PatienceFor(Payment? blocker) =>
         blocker is { State: PaymentState.Sent } && blocker.WaitReason()?.Kind is ReasonKind.InProgress or ReasonKind.NotReplaced
             ? MempoolPatience
@@ -37,7 +39,7 @@ internal sealed class StandstillWatch(IChainAccount onChain, AccountState state,
         var (blocker, now) = (state.PaymentsFromNonce(nonce).FirstOrDefault(payment => payment.Nonce == nonce), time.GetUtcNow());
         var head = (nonce, blocker?.LastSigned()?.Hash);
         var hasMoved = _head is not null && _head != head;
-        var waits = state.Open.Any(payment => payment.Nonce >= nonce && payment.CanBeSent());
+        var waits = state.Open.Any(payment => (payment.Nonce >= nonce && payment.CanBeSent()) || IsKeptFromNonce(payment));
         _head = head;
         if (hasMoved || !waits)
         {
