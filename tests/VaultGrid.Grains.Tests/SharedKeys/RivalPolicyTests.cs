@@ -23,10 +23,23 @@ public sealed class RivalPolicyTests
         Assert.Equal(RefusalCode.PolicySuperseded, await executeRival());
 
         foreach (var enclave in site.Enclaves)
-        {
-            var holding = await site.AskAsync(enclave.Node, new DescribeHoldingCall(key));
-            Assert.Equal(winner, HoldingStatement.Parse(holding.Value.Statement.Span).Value.Policy);
-        }
+            Assert.Equal(winner, await PolicyAtAsync(site, enclave.Node, key));
+    }
+
+    [Fact]
+    public async Task Change_that_has_lost_is_not_shown_to_a_holder_that_missed_the_winner()
+    {
+        await using var site = await VaultSite.StartClustersAsync(1, 3, _calls.Attach);
+        var (key, first) = await site.MakeSharedAsync("vault");
+        var (winner, loser) = (first.Next() with { Refresh = TimeSpan.FromDays(30) }, first.Next());
+        Lose((node, _) => node.Index == 3);
+        Assert.Null((await site.ExecuteAsync(site.Admins.ChangePolicy(key, first, winner), winner.ToUtf8())).Refusal);
+
+        _calls.Refuses = null;
+        var refused = await site.ExecuteAsync(site.Admins.ChangePolicy(key, first, loser), loser.ToUtf8());
+
+        Assert.Equal(RefusalCode.PolicySuperseded, refused.Refusal?.Code);
+        Assert.NotEqual(loser.Hash(), await PolicyAtAsync(site, site.Enclaves[2].Node, key));
     }
 
     [Fact]
@@ -64,6 +77,9 @@ public sealed class RivalPolicyTests
         var refused = await site.ExecuteAsync(site.Admins.ChangePolicy(key, first, rival), rival.ToUtf8());
         Assert.Equal(RefusalCode.GridUnavailable, refused.Refusal?.Code);
     }
+
+    private static async Task<Hash256> PolicyAtAsync(VaultSite site, NodeId node, Hash256 key) =>
+        HoldingStatement.Parse((await site.AskAsync(node, new DescribeHoldingCall(key))).Value.Statement.Span).Value.Policy;
 
     private async Task<(Hash256 Key, Hash256 Policy, Func<Task<RefusalCode?>> ExecuteRival)> ChangeAtOneHolderAsync(VaultSite site)
     {

@@ -1,8 +1,10 @@
 using System.Net;
 using System.Text.Json.Nodes;
+using Npgsql;
 using VaultGrid.LocalGrid;
 using VaultGrid.Model.Preflight;
 using VaultGrid.Relay;
+using VaultGrid.Silo.Storage.Postgres;
 using VaultGrid.Testing.Postgres;
 
 namespace VaultGrid.Grains.Tests.Wallets;
@@ -27,6 +29,10 @@ public sealed class DatabaseSwitchoverTests
         await second.SwitchOverAsync(first);
         await Wait.UntilAsync("the log names an outage", () => HasLogged("The database is unreachable"));
         Assert.Equal(HttpStatusCode.ServiceUnavailable, await ReadinessAsync(grid.Local));
+
+        // Whether the silo connects to the standby before its address changes is a race, so a pool of its kind is asked too.
+        using var pool = new PostgresPool(new(connection));
+        await Assert.ThrowsAsync<NpgsqlException>(() => pool.Source.OpenConnectionAsync(Token).AsTask());
         Assert.Contains("is a standby", Assert.Single(await FailedChecksAsync(connection)), StringComparison.Ordinal);
         Assert.Empty(await FailedChecksAsync($"{connection};Host={first.Host},{second.Host}"));
         var unusable = Assert.Single(await FailedChecksAsync($"{connection};Host={first.Host},{first.Host}/none"));
