@@ -14,7 +14,7 @@ internal sealed class DeskModel(Scene scene, Desk desk)
     private readonly Dictionary<(Asset Asset, bool IsOwnCall), DailyTotal> _totals = [];
 
     private bool MayLackKeeper =>
-        desk.Estate.HasFormerHolders || desk.Estate.Enclaves.Any(node => !node.IsMember || !node.Awake.IsCompleted);
+        desk.Estate.HasFormerKeepers || desk.Estate.Enclaves.Any(node => !node.IsMember || !node.Awake.IsCompleted);
 
     private World World => desk.World;
 
@@ -87,7 +87,7 @@ internal sealed class DeskModel(Scene scene, Desk desk)
                 other != one && other.Account == one.Account && !(other.Ended < since)
             ),
             Cause.Displaced => desk.Estate.HasForgotten || Troubles.AnySince(since, Part.Chain),
-            Cause.Keeper => desk.Estate.HasFormerHolders || Troubles.AnySince(since, Part.Grid),
+            Cause.Keeper => desk.Estate.HasFormerKeepers || Troubles.AnySince(since, Part.Grid),
             Cause.Approvals => one.ApproversCome >= since || one.LastApproved >= since,
             Cause.Delay => desk.Setup.Has(Feature.Delay) && (!one.IsOwnCall || one.LastApproved is not null),
             Cause.Freeze => scene.Freezing.MayStop(one.IsOwnCall, since),

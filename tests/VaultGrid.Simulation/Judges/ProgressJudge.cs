@@ -14,12 +14,14 @@ internal sealed partial class ProgressJudge(Business business)
 
     private IEnumerable<Withdrawal> Open => business.Withdrawals.All.Where(one => one is { End: null, IsExcused: false });
 
-    /// <summary>Needs no lull: only a node that goes away afterwards excuses a nonce that was taken in vain.</summary>
+    /// <summary>Needs no lull: only a node that goes away afterwards, or fees that fell meanwhile, excuse a nonce taken in vain.</summary>
     public void CheckNonces()
     {
         var isNodeAway = !business.Desk.Estate.Enclaves.All(node => node.IsUp);
         foreach (var one in Open.Where(one => isNodeAway && one is { HadNonceWithAllNodes: true, IsSigned: false }))
             one.HasLostNode = true;
+        foreach (var one in Open.Where(one => one.WasApprovedBeyondCeiling))
+            one.WasApprovedBeyondCeiling = DeskModel.IsBeyondCeiling(one);
         foreach (var blocker in Open.Where(TookNonceInVain))
         {
             if (blocker is { Told: Cause.Total, HasLostNode: true })

@@ -128,6 +128,7 @@ internal sealed class Mishaps(Estate estate)
         if (status is not { Phase: "held", VersionedPart: { } part })
             return;
         estate.Judge.Forget(estate.Devices[enclave.Node]);
+        estate.NodesRestored++;
         await estate.Admins.EnactAsync(
             estate.Home,
             estate.Admins.Papers.Restore(enclave.Node.Index, part) with

@@ -62,6 +62,7 @@ internal sealed class Withdrawal
     /// <summary>True where a node has gone away since, and may have taken room in a total with it.</summary>
     public bool HasLostNode { get; set; }
 
+    /// <summary>True where fees have been above its ceiling ever since its first approval.</summary>
     public bool WasApprovedBeyondCeiling { get; set; }
 
     /// <summary>The chain's fee level when it was last sped up.</summary>
