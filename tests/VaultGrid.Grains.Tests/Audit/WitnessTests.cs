@@ -63,6 +63,21 @@ public sealed class WitnessTests
     }
 
     [Fact]
+    public async Task Hung_member_holds_up_no_step_for_which_the_others_suffice()
+    {
+        await using var site = await VaultSite.StartWithKeyAsync(3);
+        var next = site.Admins.KeyPolicy(after: site.Policy);
+        var change = site.Admins.Approved(site.Admins.ChangePolicy(site.Key, site.Policy, next), next.ToUtf8());
+        site.Enclaves[2].Pause();
+
+        // The hung member's call ends after ten seconds.
+        var changing = site.AskAsync(site.Enclaves[0].Node, change);
+        var changed = await changing.WaitAsync(TimeSpan.FromSeconds(8), TestClock.Current, VaultSite.Cancellation);
+
+        Assert.Null(changed.Refusal);
+    }
+
+    [Fact]
     public async Task A_hung_node_holds_up_no_status_call_while_a_restarted_node_waits_for_it()
     {
         await using var site = await VaultSite.StartWithKeyAsync(3);

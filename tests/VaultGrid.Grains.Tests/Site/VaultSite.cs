@@ -131,7 +131,7 @@ internal sealed partial class VaultSite : IAsyncDisposable
     {
         var members = Enclaves.Where(enclave => enclave.Node.Cluster == cluster).ToList();
         if (_silo is not null && members.Count > 1)
-            await Task.WhenAll(members.Select(member => new WitnessCourier(Grains).RunAsync(member.Node, Cancellation)));
+            await Task.WhenAll(members.Select(member => new WitnessCourier(Grains, TestClock.Current).RunAsync(member.Node, Cancellation)));
     }
 
     private async Task StartAllAsync()

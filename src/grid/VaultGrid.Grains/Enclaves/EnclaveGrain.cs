@@ -138,7 +138,7 @@ internal sealed partial class EnclaveGrain(
     }
 
     private Task<WitnessNeed?> CarryAsync(NodeId node) =>
-        _witnessing.RunAsync(() => new WitnessCourier(GrainFactory).RunAsync(node, CancellationToken.None), Freshness.InFlight);
+        _witnessing.RunAsync(() => new WitnessCourier(GrainFactory, time).RunAsync(node, CancellationToken.None), Freshness.InFlight);
 
     private async Task<Outcome<EnclaveReply>> AskStatusAsync(
         IEnclavePort port,

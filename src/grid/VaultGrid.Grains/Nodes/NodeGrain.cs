@@ -103,7 +103,7 @@ internal sealed partial class NodeGrain(
     {
         if (!_witnessing.IsCompleted)
             return;
-        _witnessing = new WitnessCourier(GrainFactory).RunAsync(_node, CancellationToken.None);
+        _witnessing = new WitnessCourier(GrainFactory, time).RunAsync(_node, CancellationToken.None);
         try
         {
             await _witnessing.WaitAsync(2 * options.Value.StatusTimeout, time, cancellationToken);
