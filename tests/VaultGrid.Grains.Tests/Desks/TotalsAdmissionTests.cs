@@ -59,6 +59,21 @@ public sealed class TotalsAdmissionTests : PayingDeskTests
     }
 
     [Fact]
+    public async Task Holder_that_is_known_to_hang_delays_no_admission_by_its_timeout()
+    {
+        await OpenPayingDeskAsync("evm+total+slow-polls");
+        Desk.Estate.Enclaves[2].Pause();
+        Desk.Estate.Troubles[Part.Grid].IsSet = true;
+        await World.SleepAsync(20);
+
+        // A key's first admission always reads the counts.
+        var began = World.Now;
+        await Wallet.SendAsync(Hot, OrderOf("first", "1") with { CallerSigns = true }, Cancellation).OrSetback();
+
+        Assert.InRange(World.Now - began, TimeSpan.Zero, TimeSpan.FromSeconds(2));
+    }
+
+    [Fact]
     public async Task Approved_payment_gets_no_nonce_for_room_that_only_other_nodes_than_its_keeper_have()
     {
         await OpenPayingDeskAsync("evm+cluster-key+four-holders+quorum-total+slow-polls");

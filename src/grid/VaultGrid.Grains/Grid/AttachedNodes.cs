@@ -7,8 +7,19 @@ internal static class AttachedNodes
     public static async Task<List<NodeReport>> ReportsAsync(IGrainFactory grains, CancellationToken cancellationToken)
     {
         var attached = await grains.GetGrain<IGridGrain>(IGridGrain.Key).GetNodesAsync(cancellationToken);
-        var clusters = attached.Nodes.Select(node => node.Cluster.ToString()).Distinct();
-        var told = await Task.WhenAll(clusters.Select(cluster => grains.GetGrain<IClusterGrain>(cluster).GetNodesAsync(cancellationToken)));
+        return await ReportsAsync(grains, attached.Nodes.Select(node => node.Cluster), cancellationToken);
+    }
+
+    /// <summary>The same of these clusters only.</summary>
+    public static async Task<List<NodeReport>> ReportsAsync(
+        IGrainFactory grains,
+        IEnumerable<ClusterId> clusters,
+        CancellationToken cancellationToken
+    )
+    {
+        var told = await Task.WhenAll(
+            clusters.Distinct().Select(cluster => grains.GetGrain<IClusterGrain>(cluster.ToString()).GetNodesAsync(cancellationToken))
+        );
         return [.. told.SelectMany(reports => reports.Nodes)];
     }
 }

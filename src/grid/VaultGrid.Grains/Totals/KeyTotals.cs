@@ -12,7 +12,10 @@ internal sealed class KeyTotals(IGrainFactory grains, OtherSites sites, IOptions
     // The fullest tallies of so many totals, from all holders, fit one call.
     private const int TotalsAtOnce = 8;
 
-    public IEnclavePort Reach(NodeId node) => new TimedPort(sites.Enclave(grains, node), node, options.Value.SharedKeys.StepTimeout, time);
+    // Payments wait in turn for counts, so a node that hangs must not cost each the whole timeout. One that is just back answers sooner.
+    private static readonly TimeSpan DownTimeout = TimeSpan.FromMilliseconds(250);
+
+    public IEnclavePort Reach(NodeId node) => Reach(node, options.Value.SharedKeys.StepTimeout);
 
     /// <summary>The totals that any holder states. It changes nothing.</summary>
     public async Task<List<TotalView>> ReadAsync(
@@ -22,7 +25,8 @@ internal sealed class KeyTotals(IGrainFactory grains, OtherSites sites, IOptions
         CancellationToken cancellationToken
     )
     {
-        var courier = new CountCourier(key, Reach);
+        var down = await FindDownAsync(nodes, cancellationToken);
+        var courier = new CountCourier(key, node => down.Contains(node) ? Reach(node, DownTimeout) : Reach(node));
         var read = await Task.WhenAll(NamesOf(key, rules).Select(some => courier.ReadAsync(nodes, some, [], cancellationToken)));
         return [.. read.SelectMany(stated => TotalView.Of(key, rules, stated)).DistinctBy(view => view.Name)];
     }
@@ -41,4 +45,14 @@ internal sealed class KeyTotals(IGrainFactory grains, OtherSites sites, IOptions
 
     private static IEnumerable<Hash256[]> NamesOf(Hash256 key, PolicyRules rules) =>
         RuleLimits.Of(rules).Select(limit => TotalCount.NameOf(key, limit)).Chunk(TotalsAtOnce);
+
+    private TimedPort Reach(NodeId node, TimeSpan timeout) => new(sites.Enclave(grains, node), node, timeout, time);
+
+    // As their clusters last saw them.
+    private async Task<List<NodeId>> FindDownAsync(IReadOnlyList<NodeId> nodes, CancellationToken cancellationToken)
+    {
+        var clusters = nodes.Where(sites.IsLocal).Select(node => node.Cluster);
+        var reports = await AttachedNodes.ReportsAsync(grains, clusters, cancellationToken);
+        return [.. reports.Where(node => node.Phase == NodeReport.Detached).Select(node => node.Node)];
+    }
 }

@@ -14,7 +14,7 @@ internal static class WalletKeepers
         CancellationToken cancellationToken
     )
     {
-        var nodes = await NodesAsync(grains, key.Clusters, cancellationToken);
+        var nodes = await AttachedNodes.ReportsAsync(grains, key.Clusters, cancellationToken);
         var holders = key.Version?.Holders;
         if (key.Threshold > 1 || holders?.Any(holder => nodes.All(node => node.Node != holder.Node)) is true)
             return null;
@@ -30,7 +30,7 @@ internal static class WalletKeepers
     public static async Task<List<NodeId>> MissingAsync(IGrainFactory grains, SignRequest request, CancellationToken cancellationToken)
     {
         var keepers = request.Keepers!.Nodes;
-        var nodes = await NodesAsync(grains, keepers.Select(keeper => keeper.Node.Cluster).Distinct(), cancellationToken);
+        var nodes = await AttachedNodes.ReportsAsync(grains, keepers.Select(keeper => keeper.Node.Cluster), cancellationToken);
         if (Missing(nodes) is [_, ..] known)
             return known;
 
@@ -50,16 +50,4 @@ internal static class WalletKeepers
         from node in nodes
         where node is { Phase: NodeReport.Member, DeviceKey: not null } && node.Keys.Any(held => held.Key == key)
         select new KeeperNode(node.Node, node.DeviceKey!.Value);
-
-    private static async Task<List<NodeReport>> NodesAsync(
-        IGrainFactory grains,
-        IEnumerable<ClusterId> clusters,
-        CancellationToken cancellationToken
-    )
-    {
-        var reports = await Task.WhenAll(
-            clusters.Select(cluster => grains.GetGrain<IClusterGrain>(cluster.ToString()).GetNodesAsync(cancellationToken))
-        );
-        return [.. reports.SelectMany(report => report.Nodes)];
-    }
 }
