@@ -97,6 +97,16 @@ public sealed class RuleGateTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_higher_fee_is_added_to_what_its_payment_has_cost()
+    {
+        var key = await KeyAsync(100);
+        Assert.Null(Port.Ask(key, Ruled.Pay(60, 1) with { Fee = 10 }, Two));
+        Assert.Null(Port.Ask(key, Ruled.Pay(60, 1) with { Fee = 20 }, Two));
+        Assert.NotNull(Port.Ask(key, Ruled.Pay(21, 2), Two));
+        Assert.Null(Port.Ask(key, Ruled.Pay(20, 2), Two));
+    }
+
+    [Fact]
     public async Task A_replacement_spends_all_that_the_first_version_did()
     {
         var key = await KeyAsync(100);
