@@ -14,6 +14,8 @@ internal sealed partial class ProgressJudge(Business business)
 
     private IEnumerable<Withdrawal> Open => business.Withdrawals.All.Where(one => one is { End: null, IsExcused: false });
 
+    public static bool IsBehindFiller(Withdrawal one) => one.Told == Cause.EarlierPayment && FillerId().IsMatch(one.Awaits ?? "");
+
     /// <summary>Needs no lull: only a node that goes away afterwards, or fees that fell meanwhile, excuse a nonce taken in vain.</summary>
     public void CheckNonces()
     {
