@@ -34,7 +34,7 @@ internal sealed class QueuedChanges(KeptKey key, Estate estate)
             var status = await Task.FromResult(found).OrSetback();
             if (status.State == "open")
             {
-                await ApproveAsync(change);
+                await (HasLostItsBasis(status) ? RejectAsync(change.Id) : ApproveAsync(change));
                 throw new SetbackException($"the change to policy {change.Next.Number} is open: {status.Refusal?.Detail}");
             }
 
@@ -59,6 +59,14 @@ internal sealed class QueuedChanges(KeptKey key, Estate estate)
         estate.Judge.Order.Executing(change.Next);
         _ = await estate.Admins.ApproveAsync(estate.Home, change.Id).WhyNot();
     }
+
+    // A restore has lost the policy that it builds on, or the filer of that policy has given up. People reject such a change.
+    private bool HasLostItsBasis(RequestStatus open) =>
+        open.Refusal is { } why
+        && (
+            (why.Code == RefusalCode.StateStale.Name() && estate.Judge.Restores > 0)
+            || why.Detail.Contains("somebody must execute", StringComparison.Ordinal)
+        );
 
     private async Task RejectAsync(RequestId id)
     {
