@@ -13,8 +13,7 @@ internal sealed class DeskModel(Scene scene, Desk desk)
 
     private readonly Dictionary<(Asset Asset, bool IsOwnCall), DailyTotal> _totals = [];
 
-    private bool MayLackKeeper =>
-        desk.Estate.HasFormerKeepers || desk.Estate.Enclaves.Any(node => !node.IsMember || !node.Awake.IsCompleted);
+    private bool IsNodeAway => desk.Estate.Enclaves.Any(node => !node.IsMember || !node.Awake.IsCompleted);
 
     private World World => desk.World;
 
@@ -60,7 +59,7 @@ internal sealed class DeskModel(Scene scene, Desk desk)
             return true;
         if (one.IsSigned && !one.MayBeUnderpriced)
             return one.Told == Cause.Funds && MayBeTrue(Cause.Funds, one, World.Now);
-        if (MayBeTrue(Cause.Freeze, one, World.Now) || (one.Told == Cause.Keeper && MayLackKeeper))
+        if (MayBeTrue(Cause.Freeze, one, World.Now) || (one.Told == Cause.Keeper && (IsNodeAway || MayHaveLostKeeper(one))))
             return true;
 
         // Its child may be the one whose ceiling doesn't cover them both.
@@ -79,6 +78,11 @@ internal sealed class DeskModel(Scene scene, Desk desk)
                 && one.SentPlaces.Exists(coins => coins.Any(coin => coin.Contains(hash, StringComparison.Ordinal)))
             );
 
+    /// <summary>True where a keeper may never sign it. A database that went back may have lost the nonce that a keeper signed.</summary>
+    public bool MayHaveLostKeeper(Withdrawal one) =>
+        desk.Estate.HasFormerKeepers
+        || (desk.Estate.HasForgotten && one.Status?.Detail?.Contains("with another nonce", StringComparison.Ordinal) is true);
+
     public static bool IsBeyondCeiling(Withdrawal one) =>
         one.Account.Chain.FeeLevel > RiseWithinCeiling * one.Account.Chain.FeeLevelsSince(one.Ordered).Min();
 
@@ -91,7 +95,7 @@ internal sealed class DeskModel(Scene scene, Desk desk)
                 other != one && other.Account == one.Account && !(other.Ended < since)
             ),
             Cause.Displaced => desk.Estate.HasForgotten || Troubles.AnySince(since, Part.Chain),
-            Cause.Keeper => desk.Estate.HasFormerKeepers || Troubles.AnySince(since, Part.Grid),
+            Cause.Keeper => MayHaveLostKeeper(one) || Troubles.AnySince(since, Part.Grid),
             Cause.Approvals => one.ApproversCome >= since || one.LastApproved >= since,
             Cause.Delay => desk.Setup.Has(Feature.Delay) && (!one.IsOwnCall || one.LastApproved is not null),
             Cause.Freeze => scene.Freezing.MayStop(one.IsOwnCall, since),

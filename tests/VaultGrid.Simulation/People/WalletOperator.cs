@@ -61,7 +61,7 @@ internal sealed class WalletOperator(Business business)
             && (
                 one.AwaitsApprovers(Desk.World.Now + Troubles.Aftermath)
                 || Causes.Of(payment) is Cause.Total or Cause.Rules or Cause.Funds
-                || (Causes.Of(payment) == Cause.Keeper && Desk.Estate.HasFormerKeepers)
+                || (Causes.Of(payment) == Cause.Keeper && business.Model.MayHaveLostKeeper(one))
             );
     }
 
