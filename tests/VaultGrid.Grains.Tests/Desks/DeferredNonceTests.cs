@@ -1,5 +1,6 @@
 using VaultGrid.Chain;
 using VaultGrid.Chain.Evm;
+using VaultGrid.Grains.Tests.Clusters;
 using VaultGrid.Model.Rules;
 using VaultGrid.Simulation;
 using VaultGrid.Testing.Chains;
@@ -63,6 +64,25 @@ public sealed class DeferredNonceTests : PayingDeskTests
         await ApproveAsync(large);
 
         await AssertOvertakenAsync("large", ReasonKind.FeeAboveCeiling);
+    }
+
+    [Fact]
+    public async Task Delay_that_no_enclave_could_begin_is_not_taken_for_over()
+    {
+        await OpenPayingDeskAsync("evm+cluster-key+delay+slow-polls");
+        var calls = new WatchedCalls();
+        Desk.Estate.Home.Configure += calls.Attach;
+        await Desk.Estate.Home.RestartAsync();
+        var asked = await AskAsync("delayed");
+        calls.Refuses = (_, kind) => kind == EnclaveCallKind.Perform ? RefusalCode.RevocationsOverdue : null;
+        await ApproveAsync(asked);
+        await World.SleepAsync(10);
+
+        calls.Refuses = null;
+        await World.SleepAsync(10);
+
+        var waiting = await GetAsync("delayed");
+        Assert.Equal((null, ReasonKind.Delay), (waiting.Nonce, waiting.Reason?.Kind));
     }
 
     [Theory, InlineData("evm+quorum-total+slow-polls"), InlineData("evm+four-holders+quorum-total+slow-polls")]

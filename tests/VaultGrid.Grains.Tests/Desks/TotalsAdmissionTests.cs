@@ -95,20 +95,31 @@ public sealed class TotalsAdmissionTests : PayingDeskTests
     public async Task Approved_payment_does_not_take_the_room_of_an_earlier_one_whose_signature_failed()
     {
         await OpenPayingDeskAsync("evm+cluster-key+quorum-total+slow-polls");
-        PaymentStatus[] asked = [await AskAsync("earlier", "6"), await AskAsync("later", "6")];
-        await Scene.Freezing.BeginAsync(client: null);
-        Scene.Freezing.Hide();
 
-        await ApproveAsync(asked[0]);
-        await World.SleepAsync(10);
-        await ApproveAsync(asked[1]);
-        await World.SleepAsync(60);
+        await ApproveTwoUnderHiddenFreezeAsync();
 
         var waiting = await GetAsync("later");
         Assert.Equal((null, ReasonKind.EarlierPayment), (waiting.Nonce, waiting.Reason?.Kind));
         Assert.Contains("behind payment earlier", await AlarmAsync(), StringComparison.Ordinal);
         await Scene.Freezing.LiftAsync();
         await UntilAsync("earlier", Final);
+    }
+
+    [Fact]
+    public async Task Alarm_ends_with_the_unsigned_payment_that_kept_another_from_its_nonce()
+    {
+        await OpenPayingDeskAsync("evm+cluster-key+quorum-total+slow-polls");
+
+        // A poll looks at only a few waiting payments, so these keep the later one's reason old.
+        for (var idle = 0; idle < 32; idle++)
+            await AskAsync($"idle-{idle}", "0.001");
+        await ApproveTwoUnderHiddenFreezeAsync();
+        await InsistAsync("the alarm", async () => Setbacks.Unless(await AlarmAsync() is not null, "there is none"));
+
+        await Wallet.CancelAsync(Hot, "earlier", new(), Cancellation).OrSetback();
+
+        for (var seconds = 0; seconds < 20; seconds++, await World.SleepAsync(1))
+            Assert.DoesNotContain("no filler", await AlarmAsync() ?? "", StringComparison.Ordinal);
     }
 
     [Fact]
@@ -188,5 +199,18 @@ public sealed class TotalsAdmissionTests : PayingDeskTests
         await World.SleepAsync(20);
         var freed = await Desk.Grid.Events.ListAsync(new() { Types = [EventTypes.PaymentFreed] }, Cancellation).OrSetback();
         Assert.Equal("above-each", Assert.Single(freed.Items).Data.Payment!.Id);
+    }
+
+    // Each fits the total alone. The silo gives the first a nonce, and the enclaves refuse it.
+    private async Task ApproveTwoUnderHiddenFreezeAsync()
+    {
+        PaymentStatus[] asked = [await AskAsync("earlier", "6"), await AskAsync("later", "6")];
+        await Scene.Freezing.BeginAsync(client: null);
+        Scene.Freezing.Hide();
+
+        await ApproveAsync(asked[0]);
+        await World.SleepAsync(10);
+        await ApproveAsync(asked[1]);
+        await World.SleepAsync(60);
     }
 }

@@ -78,10 +78,13 @@ internal sealed class DeskModel(Scene scene, Desk desk)
                 && one.SentPlaces.Exists(coins => coins.Any(coin => coin.Contains(hash, StringComparison.Ordinal)))
             );
 
-    /// <summary>True where a keeper may never sign it. A database that went back may have lost the nonce that a keeper signed.</summary>
+    /// <summary>True where a keeper may never sign it. A keeper or database that went back may have lost a nonce that was signed.</summary>
     public bool MayHaveLostKeeper(Withdrawal one) =>
-        desk.Estate.HasFormerKeepers
-        || (desk.Estate.HasForgotten && one.Status?.Detail?.Contains("with another nonce", StringComparison.Ordinal) is true);
+        desk.Estate.HasFormerHolders
+        || (
+            (desk.Estate.HasForgotten || desk.Estate.NodesRestored > 0)
+            && one.Status?.Detail?.Contains("with another nonce", StringComparison.Ordinal) is true
+        );
 
     public static bool IsBeyondCeiling(Withdrawal one) =>
         one.Account.Chain.FeeLevel > RiseWithinCeiling * one.Account.Chain.FeeLevelsSince(one.Ordered).Min();

@@ -34,7 +34,7 @@ internal sealed class QueuedChanges(KeptKey key, Estate estate)
             var status = await Task.FromResult(found).OrSetback();
             if (status.State == "open")
             {
-                await (HasLostItsBasis(status) ? RejectAsync(change.Id) : ApproveAsync(change));
+                await (await HasLostItsBasisAsync(status, change.Next) ? RejectAsync(change.Id) : ApproveAsync(change));
                 throw new SetbackException($"the change to policy {change.Next.Number} is open: {status.Refusal?.Detail}");
             }
 
@@ -61,12 +61,13 @@ internal sealed class QueuedChanges(KeptKey key, Estate estate)
     }
 
     // A restore has lost the policy that it builds on, or the filer of that policy has given up. People reject such a change.
-    private bool HasLostItsBasis(RequestStatus open) =>
-        open.Refusal is { } why
-        && (
-            (why.Code == RefusalCode.StateStale.Name() && estate.Judge.Restores > 0)
-            || why.Detail.Contains("somebody must execute", StringComparison.Ordinal)
-        );
+    private async Task<bool> HasLostItsBasisAsync(RequestStatus open, KeyPolicy next)
+    {
+        if (open.Refusal?.Code != RefusalCode.StateStale.Name())
+            return open.Refusal?.Detail.Contains("somebody must execute", StringComparison.Ordinal) is true;
+        var (inForce, _) = await key.DescribeAsync(estate.Home);
+        return estate.Judge.Restores > 0 && next.Predecessor != inForce.Hash();
+    }
 
     private async Task RejectAsync(RequestId id)
     {

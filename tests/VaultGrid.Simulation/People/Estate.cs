@@ -61,8 +61,8 @@ internal sealed class Estate
     /// <summary>How often administrators let a node go on from an older disk.</summary>
     public int NodesRestored { get; set; }
 
-    /// <summary>True once a keeper may be gone for good, or have forgotten which nonces it signed.</summary>
-    public bool HasFormerKeepers => Replaced + NodesRestored + HolderChanges.Count + Judge.Restores > 0;
+    /// <summary>True once a machine that held the key may be gone for good.</summary>
+    public bool HasFormerHolders => Replaced + HolderChanges.Count + Judge.Restores > 0;
 
     /// <summary>When the mishaps end, no new machine is at hand at first.</summary>
     public bool AwaitsSpare { get; set; }

@@ -67,7 +67,7 @@ public sealed record WalletAccount
     [Id(13)]
     public string? Alarm { get; init; }
 
-    /// <summary>Set while its signed payments wait behind a nonce that doesn't move. Names the obstacle and the way out.</summary>
+    /// <summary>Set while its payments wait behind a nonce that doesn't move. Names the obstacle and the way out.</summary>
     [Id(72), Droppable]
     public string? StandstillAlarm { get; init; }
 

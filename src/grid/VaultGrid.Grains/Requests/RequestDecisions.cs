@@ -39,9 +39,12 @@ internal static class RequestDecisions
     public static bool IsSame(RequestReport filed, SubmitRequest command) =>
         PublicBytes.Equal(filed.Request.Span, command.Request.Span) && PublicBytes.Equal(filed.Document.Span, command.Document.Span);
 
-    /// <summary>True if what was refused may be done later under the same approvals: a node is ready again, or a delay has ended.</summary>
-    public static bool IsTemporary(Refusal refusal) =>
-        refusal.Code.IsRetriable() || refusal.Code.Cause() == RefusalCause.NodeUnavailable || refusal.Hold == SigningHold.Deferred;
+    /// <summary>True if the refusal says nothing about the request: a node is silent, held or behind.</summary>
+    public static bool IsOutage(Refusal refusal) =>
+        refusal.Code.IsRetriable() || refusal.Code.Cause() == RefusalCause.NodeUnavailable || refusal.Code == RefusalCode.StateStale;
+
+    /// <summary>True if what was refused may be done later under the same approvals.</summary>
+    public static bool IsTemporary(Refusal refusal) => IsOutage(refusal) || refusal.Hold == SigningHold.Deferred;
 
     /// <summary>True where some clusters have destroyed a key in time and others have not: they still have to, however late.</summary>
     public static bool IsBegunDeletion(RequestReport report) =>

@@ -72,7 +72,7 @@ public sealed record WalletAccountStatus
     /// <summary>Set while an order waits for a word on such a transaction.</summary>
     public string? StrangerAlarm { get; init; }
 
-    /// <summary>Set while its signed payments wait behind a nonce that doesn't move. Names the obstacle and the way out.</summary>
+    /// <summary>Set while its payments wait behind a nonce that doesn't move. Names the obstacle and the way out.</summary>
     public string? StandstillAlarm { get; init; }
 
     /// <summary>

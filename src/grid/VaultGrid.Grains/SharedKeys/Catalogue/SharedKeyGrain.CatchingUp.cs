@@ -15,7 +15,7 @@ internal sealed partial class SharedKeyGrain
     private bool _hasOwnEvidence;
     private int _evidenceTurn;
 
-    // A database that went back may be behind the holders in anything, so each activation asks them until it has learnt all once.
+    // A database that went back may be behind the holders in anything, so each activation asks them until one such survey has ended.
     private bool _hasCaughtUp;
 
     // A change of policy that was told as failed may take effect all the same: answers get lost, and a step waits for its witnesses.

@@ -27,19 +27,22 @@ internal sealed class StandstillWatch(IChainAccount onChain, AccountState state,
             await state.ChangeAccountAsync(row => row with { StandstillAlarm = alarm });
     }
 
-    private static bool IsKeptFromNonce(Payment payment) => payment.GivesWay && payment.WaitReason()?.Kind == ReasonKind.EarlierPayment;
-
     private static TimeSpan PatienceFor(Payment? blocker) =>
         blocker is { State: PaymentState.Sent } && blocker.WaitReason()?.Kind is ReasonKind.InProgress or ReasonKind.NotReplaced
             ? MempoolPatience
             : Patience;
+
+    // A payment's reason may be some polls old, so its cause is looked for again.
+    private bool IsAnyKeptFromNonce() =>
+        state.Open.Any(payment => payment.GivesWay && payment.WaitReason()?.Kind == ReasonKind.EarlierPayment)
+        && UnsignedPredecessorCheck.Find(state) is not null;
 
     private string? FindAlarm(ulong nonce)
     {
         var (blocker, now) = (state.PaymentsFromNonce(nonce).FirstOrDefault(payment => payment.Nonce == nonce), time.GetUtcNow());
         var head = (nonce, blocker?.LastSigned()?.Hash);
         var hasMoved = _head is not null && _head != head;
-        var waits = state.Open.Any(payment => (payment.Nonce >= nonce && payment.CanBeSent()) || IsKeptFromNonce(payment));
+        var waits = state.Open.Any(payment => payment.Nonce >= nonce && payment.CanBeSent()) || IsAnyKeptFromNonce();
         _head = head;
         if (hasMoved || !waits)
         {

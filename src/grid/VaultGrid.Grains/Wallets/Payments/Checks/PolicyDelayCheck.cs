@@ -1,3 +1,4 @@
+using VaultGrid.Grains.Approvals;
 using VaultGrid.Model.Json;
 
 namespace VaultGrid.Grains.Wallets;
@@ -38,7 +39,7 @@ internal sealed class PolicyDelayCheck(WalletSigningRequests requests, IChainAcc
         await requests.WithdrawAsync(candidate.Payment, probe, "it only began a delay", cancellationToken);
 
         var refusal = answer.Refusal?.ToRefusal();
-        if (refusal is { Code: not RefusalCode.PolicyWaiting } && (refusal.Code.IsRetriable() || refusal.Code == RefusalCode.KeyFrozen))
+        if (refusal is not null && (RequestDecisions.IsOutage(refusal) || refusal.Code == RefusalCode.KeyFrozen))
             return refusal;
         var end = time.GetUtcNow() + (refusal?.Code == RefusalCode.PolicyWaiting ? candidate.Delay + ClockMargin : TimeSpan.Zero);
         return await state.ChangeAsync(candidate.Payment.Id, current => current with { DelayEnds = end });

@@ -6,9 +6,12 @@ namespace VaultGrid.Grains.Wallets;
 /// </summary>
 internal sealed class UnsignedPredecessorCheck(AccountState state) : IPaymentCheck
 {
+    /// <summary>The payment that keeps those which give way from their nonces, if there is one.</summary>
+    public static Payment? Find(AccountState state) => state.Open.FirstOrDefault(IsUnsigned);
+
     public Task<Refusal?> BeforeSigningAsync(SigningCandidate candidate, CancellationToken cancellationToken)
     {
-        if (candidate is not { NeedsNonce: true, Policy.Rules.HasTotals: true } || state.Open.FirstOrDefault(IsUnsigned) is not { } earlier)
+        if (candidate is not { NeedsNonce: true, Policy.Rules.HasTotals: true } || Find(state) is not { } earlier)
             return Task.FromResult<Refusal?>(null);
         var refusal = new Refusal(
             RefusalCode.GridUnavailable,
