@@ -23,9 +23,11 @@ internal sealed class QueuedChanges(KeptKey key, Estate estate)
             await (dice.OneIn(6) ? RejectAsync(change.Id) : ApproveAsync(change));
     }
 
-    /// <summary>Approves what is still open, and sets back until each change is in force or says why it isn't.</summary>
+    /// <summary>Decides what is still open, and sets back until each change is in force or says why it isn't.</summary>
     public async Task DemandEndedAsync()
     {
+        // A change may wait for one that was filed later, so all get their decision first.
+        string? open = null;
         foreach (var change in _filed)
         {
             var found = await Grid.GetRequestAsync(change.Id, default);
@@ -34,14 +36,18 @@ internal sealed class QueuedChanges(KeptKey key, Estate estate)
             var status = await Task.FromResult(found).OrSetback();
             if (status.State == "open")
             {
-                await (await HasLostItsBasisAsync(status, change.Next) ? RejectAsync(change.Id) : ApproveAsync(change));
-                throw new SetbackException($"the change to policy {change.Next.Number} is open: {status.Refusal?.Detail}");
+                var isUnwanted = status.Rejections is [_, ..] || await HasLostItsBasisAsync(status, change.Next);
+                await (isUnwanted ? RejectAsync(change.Id) : ApproveAsync(change));
+                open ??= $"the change to policy {change.Next.Number} is open: {status.Refusal?.Detail}";
+                continue;
             }
 
             var isTrue =
                 status.State == "done" ? estate.Judge.Order.PinnablePolicies.Contains(change.Next.Hash()) : status.Refusal is not null;
             Setbacks.Unless(isTrue, $"the change to policy {change.Next.Number} is called {status.State}");
         }
+
+        Setbacks.Unless(open is null, open!);
     }
 
     public async Task<(RequestId Id, KeyPolicy Next)> FileAsync(KeyPolicy basis, Outcome<KeyPolicy> change, IReadOnlyList<NodeId> holders)
