@@ -117,7 +117,7 @@ internal sealed class Scene
         await ReplaceNodesAsync();
         await Key.MendAsync();
         if (Business is not null)
-            await Business.Operator.RepairAsync(mayAcceptLacks: 2 * Estate.Replaced >= Estate.Home.Enclaves.Count);
+            await Business.Operator.RepairAsync(mayAcceptLacks: 2 * (Estate.Replaced + Estate.NodesRestored) >= Estate.Home.Enclaves.Count);
         if (Business is not null && Estate is { HasForgotten: true, Replaced: > 0 })
             await Business.Operator.AdoptAsync();
         if (Estate.Troubles.Losses == losses)
