@@ -66,15 +66,18 @@ public sealed class DeferredNonceTests : PayingDeskTests
         await AssertOvertakenAsync("large", ReasonKind.FeeAboveCeiling);
     }
 
-    [Fact]
-    public async Task Delay_that_no_enclave_could_begin_is_not_taken_for_over()
+    [Theory, InlineData("evm+delay+slow-polls"), InlineData("evm+cluster-key+delay+slow-polls")]
+    public async Task Delay_that_no_enclave_could_begin_is_not_taken_for_over(string desk)
     {
-        await OpenPayingDeskAsync("evm+cluster-key+delay+slow-polls");
+        await OpenPayingDeskAsync(desk);
         var calls = new WatchedCalls();
         Desk.Estate.Home.Configure += calls.Attach;
         await Desk.Estate.Home.RestartAsync();
         var asked = await AskAsync("delayed");
-        calls.Refuses = (_, kind) => kind == EnclaveCallKind.Perform ? RefusalCode.RevocationsOverdue : null;
+        calls.Refuses = (_, kind) =>
+            kind is EnclaveCallKind.Perform or EnclaveCallKind.OpenSession or EnclaveCallKind.StepSession
+                ? RefusalCode.RevocationsOverdue
+                : null;
         await ApproveAsync(asked);
         await World.SleepAsync(10);
 

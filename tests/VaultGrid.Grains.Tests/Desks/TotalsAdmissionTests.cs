@@ -91,10 +91,10 @@ public sealed class TotalsAdmissionTests : PayingDeskTests
         Assert.Equal((null, ReasonKind.TotalFreesTooLate), (waiting.Nonce, waiting.Reason?.Kind));
     }
 
-    [Fact]
-    public async Task Approved_payment_does_not_take_the_room_of_an_earlier_one_whose_signature_failed()
+    [Theory, InlineData("evm+quorum-total+slow-polls"), InlineData("evm+cluster-key+quorum-total+slow-polls")]
+    public async Task Approved_payment_does_not_take_the_room_of_an_earlier_one_whose_signature_failed(string desk)
     {
-        await OpenPayingDeskAsync("evm+cluster-key+quorum-total+slow-polls");
+        await OpenPayingDeskAsync(desk);
 
         await ApproveTwoUnderHiddenFreezeAsync();
 
@@ -105,10 +105,10 @@ public sealed class TotalsAdmissionTests : PayingDeskTests
         await UntilAsync("earlier", Final);
     }
 
-    [Fact]
-    public async Task Alarm_ends_with_the_unsigned_payment_that_kept_another_from_its_nonce()
+    [Theory, InlineData("evm+quorum-total+slow-polls"), InlineData("evm+cluster-key+quorum-total+slow-polls")]
+    public async Task Alarm_ends_with_the_unsigned_payment_that_kept_another_from_its_nonce(string desk)
     {
-        await OpenPayingDeskAsync("evm+cluster-key+quorum-total+slow-polls");
+        await OpenPayingDeskAsync(desk);
 
         // A poll looks at only a few waiting payments, so these keep the later one's reason old.
         for (var idle = 0; idle < 32; idle++)
