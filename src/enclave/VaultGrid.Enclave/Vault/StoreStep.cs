@@ -30,8 +30,7 @@ internal static class StoreStep
         if (format < (isOfLaterKind ? StoreFormat.Changes : StoreFormat.Steps) || changes.Exists(change => change.Bytes is null))
             return false;
 
-        // The file's header has to name the format that knows gaps.
-        if (added is { Policies.HasGaps: true })
+        if (added is not null && NeedsMoreThanEntry(added))
             return false;
         var step = new WireWriter().U64(next.Version).Time(next.TimeFloor);
         step.List<VaultKey>(added is { Material: Share } ? [added] : [], (writer, key) => writer.Fixed(SharesSection.Encoded(key)));
@@ -81,6 +80,9 @@ internal static class StoreStep
             return UnversionedPart.Read(unversioned, StoreFormat.For(state), state);
         }
     }
+
+    // A step holds a key's entry alone: nothing that sections say of the key, and no later format in the file's header.
+    private static bool NeedsMoreThanEntry(VaultKey key) => key.Policies.HasGaps || !key.Policies.Dropped.IsEmpty || SteadySection.Has(key);
 
     private static Outcome<VaultState> Take(ReadOnlySpan<byte> step, StoredSecrets secrets, VaultState state)
     {
