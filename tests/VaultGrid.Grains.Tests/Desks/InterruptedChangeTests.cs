@@ -6,6 +6,8 @@ namespace VaultGrid.Grains.Tests.Desks;
 [OnLoop, Long]
 public sealed class InterruptedChangeTests : PayingDeskTests
 {
+    private const int AddedPayee = 101;
+
     private SharedKey Key => (SharedKey)Scene.Key;
 
     [Fact]
@@ -24,6 +26,21 @@ public sealed class InterruptedChangeTests : PayingDeskTests
         await World.SleepAsync(60);
 
         Assert.Equal(inForce.Number, (await Key.DescribeAsync(site)).Policy.Number);
+    }
+
+    [Fact]
+    public async Task Payee_whose_addition_the_database_has_lost_is_paid_at_the_first_order()
+    {
+        await OpenPayingDeskAsync("evm+book+slow-polls");
+        await Scene.Mishaps.CopyAsync();
+        var address = Chain.Ledger.StrangerAddress(AddedPayee);
+        await Key.ChangeRoutinelyAsync(Desk.Estate.Home, policy => RoutineChanges.AddPayee(policy, address, null, null));
+        var payer = await PayerAsync();
+
+        await Scene.Mishaps.RestoreDatabaseAsync(World.Dice.For("restore"));
+        var paid = await payer.PayAsync(OrderOf("added", "0.1") with { To = address }, Cancellation);
+
+        Assert.Null(paid.Refusal);
     }
 
     [Fact]

@@ -12,6 +12,7 @@ public interface ISharedKeyGrain : IGrainWithStringKey
     Task<Answer<SharedKeyReport>> GetAsync(CancellationToken cancellationToken);
 
     /// <summary>The key without its holders' states, so that nobody waits for a silent one; <c>key.unknown</c>.</summary>
+    /// <remarks>For a key with rules, the holders are asked once after each activation.</remarks>
     [Alias("known")]
     Task<Answer<SharedKeyReport>> GetKnownAsync(CancellationToken cancellationToken);
 

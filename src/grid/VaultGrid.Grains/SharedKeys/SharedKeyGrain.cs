@@ -53,7 +53,7 @@ internal sealed partial class SharedKeyGrain(
     }
 
     public async Task<Answer<SharedKeyReport>> GetKnownAsync(CancellationToken cancellationToken) =>
-        (await FindAsync(cancellationToken)).Then<SharedKeyReport>(key => ReportOf(key));
+        (await FindWithRulesInForceAsync(cancellationToken)).Then<SharedKeyReport>(key => ReportOf(key));
 
     public async Task<Answer<PolicyNews>> GetPolicyAsync(CancellationToken cancellationToken) =>
         (await FindAsync(cancellationToken)).Then<PolicyNews>(key => new PolicyNews(key.PolicyDocument));

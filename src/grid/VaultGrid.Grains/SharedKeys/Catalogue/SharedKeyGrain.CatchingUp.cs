@@ -12,6 +12,7 @@ internal sealed partial class SharedKeyGrain
     // How many holders had stated each replacement or deletion when it was last taken up.
     private readonly Dictionary<Hash256, int> _takenUp = [];
     private readonly SharedCall _discovering = new();
+    private readonly SharedCall _firstSurvey = new();
     private bool _hasOwnEvidence;
     private int _evidenceTurn;
 
@@ -45,6 +46,14 @@ internal sealed partial class SharedKeyGrain
         if ((await FindAsync(cancellationToken)).Is(out var key, out _) && IsAcrossSites(key))
             _ = await CatchUpAsync(key, cancellationToken);
         return InUse();
+    }
+
+    // The wallet refuses orders by these rules without asking an enclave, so they must not be those of a database that went back.
+    private async ValueTask<Outcome<KnownKey>> FindWithRulesInForceAsync(CancellationToken cancellationToken)
+    {
+        if ((await FindInUseAsync(cancellationToken)).Is(out var key, out _) && !_hasCaughtUp && key.Policy.Rules is not null)
+            await _firstSurvey.RunAsync(() => CatchUpAsync(key, CancellationToken.None), Freshness.InFlight).WaitAsync(cancellationToken);
+        return Known();
     }
 
     private async Task DiscoverAsync()
