@@ -105,6 +105,34 @@ public sealed class TotalsAdmissionTests : PayingDeskTests
         await UntilAsync("earlier", Final);
     }
 
+    [Fact]
+    public async Task Approved_payment_does_not_take_the_room_of_an_earlier_one_that_keeps_its_place()
+    {
+        await OpenPayingDeskAsync("evm+quorum-total+slow-polls");
+        var earlier = await AskAsync("earlier", "6", givesWay: false);
+
+        await ApproveAsync(await AskAsync("later", "6"));
+        await World.SleepAsync(60);
+
+        Assert.Contains("behind payment earlier", await AlarmAsync(), StringComparison.Ordinal);
+        await ApproveAsync(earlier);
+        await UntilAsync("earlier", Final);
+        Assert.Null((await GetAsync("later")).Nonce);
+    }
+
+    [Fact]
+    public async Task Approved_payment_is_not_kept_from_its_nonce_by_later_orders_that_keep_their_place()
+    {
+        await OpenPayingDeskAsync("evm+quorum-total+slow-polls");
+        var earlier = await AskAsync("earlier");
+        await World.SleepAsync(2);
+        await AskAsync("later", givesWay: false);
+
+        await ApproveAsync(earlier);
+
+        await UntilAsync("earlier", Signed);
+    }
+
     [Theory, InlineData("evm+quorum-total+slow-polls"), InlineData("evm+cluster-key+quorum-total+slow-polls")]
     public async Task Alarm_ends_with_the_unsigned_payment_that_kept_another_from_its_nonce(string desk)
     {
@@ -120,6 +148,25 @@ public sealed class TotalsAdmissionTests : PayingDeskTests
 
         for (var seconds = 0; seconds < 20; seconds++, await World.SleepAsync(1))
             Assert.DoesNotContain("no filler", await AlarmAsync() ?? "", StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Approved_payment_gets_no_nonce_while_a_restored_keeper_admits_nothing()
+    {
+        await OpenPayingDeskAsync("evm+quorum-total+slow-polls");
+        var keeper = Desk.Estate.Enclaves[0];
+        await Scene.Mishaps.CopyAsync();
+        await ApproveAsync(await AskAsync("forgotten"));
+        await UntilAsync("forgotten", Final);
+        await Scene.Mishaps.RestoreNodeAsync(keeper);
+        await World.SleepAsync(60);
+
+        await ApproveAsync(await AskAsync("approved", "2"));
+        await World.SleepAsync(20);
+
+        var waiting = await GetAsync("approved");
+        Assert.Null(waiting.Nonce);
+        Assert.Contains($"node {keeper.Node} is new or was restored", waiting.Detail, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -154,6 +201,23 @@ public sealed class TotalsAdmissionTests : PayingDeskTests
         holders[0].Intercept = null;
         await World.SleepAsync(20);
         holders[0].Kill();
+
+        await InsistAsync("the payment", () => PayByOwnCallAsync("after"));
+        await UntilAsync("after", Final);
+    }
+
+    [Fact]
+    public async Task Holder_of_a_restored_key_needs_no_counts_of_the_others_after_its_restart()
+    {
+        await OpenPayingDeskAsync("evm+ecdsa+spare-node+total+slow-polls");
+        var nodes = Desk.Estate.Enclaves.ToList();
+        await ((SharedKey)Scene.Key).RestoreWithoutAsync(nodes[1].Node);
+        Desk.Estate.Troubles[Part.Grid].IsSet = true;
+
+        nodes[3].Kill();
+        nodes[3].Start();
+        await World.SleepAsync(60);
+        nodes[0].Kill();
 
         await InsistAsync("the payment", () => PayByOwnCallAsync("after"));
         await UntilAsync("after", Final);
@@ -204,13 +268,14 @@ public sealed class TotalsAdmissionTests : PayingDeskTests
     // Each fits the total alone. The silo gives the first a nonce, and the enclaves refuse it.
     private async Task ApproveTwoUnderHiddenFreezeAsync()
     {
-        PaymentStatus[] asked = [await AskAsync("earlier", "6"), await AskAsync("later", "6")];
+        // The order of approval counts.
+        var (later, earlier) = (await AskAsync("later", "6"), await AskAsync("earlier", "6"));
         await Scene.Freezing.BeginAsync(client: null);
         Scene.Freezing.Hide();
 
-        await ApproveAsync(asked[0]);
+        await ApproveAsync(earlier);
         await World.SleepAsync(10);
-        await ApproveAsync(asked[1]);
+        await ApproveAsync(later);
         await World.SleepAsync(60);
     }
 }

@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.RegularExpressions;
 
 namespace VaultGrid.Simulation;
@@ -14,7 +15,13 @@ internal sealed partial class ProgressJudge(Business business)
 
     private IEnumerable<Withdrawal> Open => business.Withdrawals.All.Where(one => one is { End: null, IsExcused: false });
 
-    public static bool IsBehindFiller(Withdrawal one) => one.Told == Cause.EarlierPayment && FillerId().IsMatch(one.Awaits ?? "");
+    public static bool IsBehindFiller(Withdrawal one) => one.Told == Cause.EarlierPayment && FillerNonceIn(one.Awaits) is not null;
+
+    /// <summary>The nonce of the first filler that a text names.</summary>
+    public static long? FillerNonceIn(string? text) =>
+        FillerId().Match(text ?? "") is { Success: true } filler
+            ? long.Parse(filler.Groups["nonce"].Value, CultureInfo.InvariantCulture)
+            : null;
 
     /// <summary>Needs no lull: only a node that goes away afterwards, or fees that fell meanwhile, excuse a nonce taken in vain.</summary>
     public void CheckNonces()
@@ -73,7 +80,7 @@ internal sealed partial class ProgressJudge(Business business)
             FillerId().Match(alarm) is { Success: true } filler && blocker.Awaits?.Contains(filler.Value, StringComparison.Ordinal) is true
         );
 
-    [GeneratedRegex(@"gap-\d+-\d+")]
+    [GeneratedRegex(@"gap-(?<nonce>\d+)-\d+")]
     private static partial Regex FillerId();
 
     private static string Describe(Withdrawal blocked, Withdrawal blocker) =>

@@ -98,13 +98,12 @@ internal sealed class Mishaps(Estate estate)
     }
 
     // Nothing notices a node that goes back together with its witnesses (threat-model.md). So it happens once, beside the same peers.
-    public SimulatedEnclave? PutDiskBack(Dice dice)
+    public bool PutDiskBack(SimulatedEnclave enclave)
     {
-        var enclave = dice.Of(estate.Enclaves);
         if (estate.Lost.Count > 0 || estate.Devices.Any(node => _disks.GetValueOrDefault(node.Key).Device != node.Value))
         {
             World.Trace.Tell("no disk goes back, since a node was lost after the copy");
-            return null;
+            return false;
         }
 
         World.Trace.Tell($"node {enclave.Node} starts from a copy of its disk");
@@ -114,13 +113,13 @@ internal sealed class Mishaps(Estate estate)
         estate.Troubles.OnNodeLost(enclave.Node);
         estate.Troubles.CountsLost.IsSet = true;
         _disks.Clear();
-        return enclave;
+        return true;
     }
 
     /// <summary>A disk goes back. Its witnesses notice, and the administrators let the node go on all the same.</summary>
-    public async Task RestoreNodeAsync(Dice dice)
+    public async Task RestoreNodeAsync(SimulatedEnclave enclave)
     {
-        if (PutDiskBack(dice) is not { } enclave)
+        if (!PutDiskBack(enclave))
             return;
         var losses = estate.Troubles.Losses;
         await World.SleepAsync(12);

@@ -16,8 +16,16 @@ internal sealed class Repair(Scene scene, Task work)
         var demands = scene.Estate.Troubles[Part.Grid].DuringAsync(DemandAllAsync);
 
         // By minutes, since a leap of the clock would end one long timer.
-        for (var minutes = 0; minutes < Patience.TotalMinutes && !demands.IsCompleted; minutes++)
+        for (var minutes = 0; minutes < Patience.TotalMinutes && !demands.IsCompleted; )
+        {
+            var gap = ProgressJudge.FillerNonceIn(_awaited.Why);
             await Task.WhenAny(demands, World.SleepAsync(60));
+            if (scene.Estate.Setup.Has(Feature.Delay) && ProgressJudge.FillerNonceIn(_awaited.Why) > gap)
+                World.Allow(Allowance.GapsInTurn);
+            else
+                minutes++;
+        }
+
         if (demands.IsCompleted)
             await demands;
         else

@@ -9,7 +9,6 @@ namespace VaultGrid.Grains.Enclaves;
 internal sealed class WitnessCourier(IGrainFactory grains, TimeProvider time)
 {
     private const int Rounds = 3;
-    private const ConfigureAwaitOptions Quietly = ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing;
 
     // The words that come within this time are carried in one call.
     private static readonly TimeSpan Patience = TimeSpan.FromMilliseconds(100);
@@ -46,7 +45,7 @@ internal sealed class WitnessCourier(IGrainFactory grains, TimeProvider time)
         var asked = others.ConvertAll(other => grains.Enclave(other).AskAsync(new WitnessCall(request), cancellationToken));
         Task all = Task.WhenAll(asked);
         all.Ignore();
-        await all.WaitAsync(Patience, time, cancellationToken).ConfigureAwait(Quietly);
+        _ = await all.EndsWithinAsync(Patience, time, cancellationToken);
 
         WitnessNeed? need = null;
         while (asked.Count > 0)

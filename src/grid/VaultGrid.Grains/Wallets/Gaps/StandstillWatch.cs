@@ -34,8 +34,11 @@ internal sealed class StandstillWatch(IChainAccount onChain, AccountState state,
 
     // A payment's reason may be some polls old, so its cause is looked for again.
     private bool IsAnyKeptFromNonce() =>
-        state.Open.Any(payment => payment.GivesWay && payment.WaitReason()?.Kind == ReasonKind.EarlierPayment)
-        && UnsignedPredecessorCheck.Find(state) is not null;
+        state.Open.Any(payment =>
+            payment.GivesWay
+            && payment.WaitReason()?.Kind == ReasonKind.EarlierPayment
+            && UnsignedPredecessorCheck.Find(state, payment) is not null
+        );
 
     private string? FindAlarm(ulong nonce)
     {
