@@ -246,6 +246,10 @@ internal sealed class SessionTable(
             );
         if (Shareholders.Impostor(key, cast.Peers, state) is { } impostor)
             return new Refusal(RefusalCode.SessionMismatch, $"another device key of node {impostor.Node} holds the share of this key");
+
+        // Before the rules: a holder that awaits its repair admits nothing under a total, and that refusal would end the payment.
+        if (key.Material is Share { IsHeld: false })
+            return key.NoShare();
         if (state.NamesDevices && key.Material is DealtShare dealt)
         {
             if (!dealt.SessionProof(header).Is(out var proof, out refusal))

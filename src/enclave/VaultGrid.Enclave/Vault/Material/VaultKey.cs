@@ -63,10 +63,11 @@ internal sealed class VaultKey
     public Outcome<Done> LeaseShare(out Leased<OpenSharedShare>.Lease lease)
     {
         lease = default;
-        return Material is Share { Secret: { } secret } && secret.TryTake(out lease)
-            ? default(Done)
-            : new Refusal(RefusalCode.StateConflict, $"this enclave has no share of the version of '{Birth.KeyId}' that is in force");
+        return Material is Share { Secret: { } secret } && secret.TryTake(out lease) ? default(Done) : NoShare();
     }
+
+    public Refusal NoShare() =>
+        new(RefusalCode.StateConflict, $"this enclave has no share of the version of '{Birth.KeyId}' that is in force");
 
     /// <inheritdoc cref="KeyMaterial.Destroy"/>
     public void Close() => Material.Destroy();
