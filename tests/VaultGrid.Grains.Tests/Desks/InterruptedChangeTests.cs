@@ -28,19 +28,25 @@ public sealed class InterruptedChangeTests : PayingDeskTests
         Assert.Equal(inForce.Number, (await Key.DescribeAsync(site)).Policy.Number);
     }
 
-    [Fact]
-    public async Task Payee_whose_addition_the_database_has_lost_is_paid_at_the_first_order()
+    [Theory, InlineData(false), InlineData(true)]
+    public async Task Payee_whose_addition_the_database_has_lost_is_paid_at_the_first_order(bool nodesStartLater)
     {
         await OpenPayingDeskAsync("evm+book+slow-polls");
         await Scene.Mishaps.CopyAsync();
         var address = Chain.Ledger.StrangerAddress(AddedPayee);
         await Key.ChangeRoutinelyAsync(Desk.Estate.Home, policy => RoutineChanges.AddPayee(policy, address, null, null));
         var payer = await PayerAsync();
+        var late = Desk.Estate.Enclaves.Where(_ => nodesStartLater).ToList();
+        var order = OrderOf("added", "0.1") with { To = address };
+        Desk.Estate.Troubles[Part.Grid].IsSet = true;
 
+        late.ForEach(node => node.Kill());
         await Scene.Mishaps.RestoreDatabaseAsync(World.Dice.For("restore"));
-        var paid = await payer.PayAsync(OrderOf("added", "0.1") with { To = address }, Cancellation);
+        late.ForEach(node => node.Start());
+        for (var seconds = 0; seconds < 120 && !late.TrueForAll(node => node.IsMember); seconds++, await World.SleepAsync(1))
+            _ = await Wallet.SendAsync(Hot, order with { CallerSigns = true }, Cancellation);
 
-        Assert.Null(paid.Refusal);
+        Assert.Null((await payer.PayAsync(order, Cancellation)).Refusal);
     }
 
     [Fact]

@@ -12,7 +12,7 @@ public interface ISharedKeyGrain : IGrainWithStringKey
     Task<Answer<SharedKeyReport>> GetAsync(CancellationToken cancellationToken);
 
     /// <summary>The key without its holders' states, so that nobody waits for a silent one; <c>key.unknown</c>.</summary>
-    /// <remarks>For a key with rules, the holders are asked once after each activation.</remarks>
+    /// <remarks>Until a new activation has heard the holders, a call for a key with rules waits up to a second for them.</remarks>
     [Alias("known")]
     Task<Answer<SharedKeyReport>> GetKnownAsync(CancellationToken cancellationToken);
 

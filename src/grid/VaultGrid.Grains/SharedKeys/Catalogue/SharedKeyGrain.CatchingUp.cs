@@ -9,6 +9,9 @@ namespace VaultGrid.Grains.SharedKeys;
 /// </content>
 internal sealed partial class SharedKeyGrain
 {
+    // Freezes and restores look the key up too, so neither a hung holder nor a failing database may stop a look-up.
+    private static readonly TimeSpan SurveyPatience = TimeSpan.FromSeconds(1);
+
     // How many holders had stated each replacement or deletion when it was last taken up.
     private readonly Dictionary<Hash256, int> _takenUp = [];
     private readonly SharedCall _discovering = new();
@@ -16,7 +19,7 @@ internal sealed partial class SharedKeyGrain
     private bool _hasOwnEvidence;
     private int _evidenceTurn;
 
-    // A database that went back may be behind the holders in anything, so each activation asks them until one such survey has ended.
+    // A database that went back may be behind the holders in anything, so each activation asks them until enough have answered.
     private bool _hasCaughtUp;
 
     // A change of policy that was told as failed may take effect all the same: answers get lost, and a step waits for its witnesses.
@@ -52,7 +55,12 @@ internal sealed partial class SharedKeyGrain
     private async ValueTask<Outcome<KnownKey>> FindWithRulesInForceAsync(CancellationToken cancellationToken)
     {
         if ((await FindInUseAsync(cancellationToken)).Is(out var key, out _) && !_hasCaughtUp && key.Policy.Rules is not null)
-            await _firstSurvey.RunAsync(() => CatchUpAsync(key, CancellationToken.None), Freshness.InFlight).WaitAsync(cancellationToken);
+        {
+            var survey = _firstSurvey.RunAsync(() => CatchUpAsync(key, CancellationToken.None), Freshness.InFlight);
+            survey.Ignore();
+            _ = await survey.EndsWithinAsync(SurveyPatience, desk.Time, cancellationToken);
+        }
+
         return Known();
     }
 
@@ -107,7 +115,7 @@ internal sealed partial class SharedKeyGrain
         var now = Known().Value;
         if (now.Version.Number > key.Version.Number || !now.Holders.SequenceEqual(key.Holders))
             return await CatchUpAsync(now, cancellationToken);
-        _hasCaughtUp = true;
+        _hasCaughtUp |= holdings.OfAgreedPolicy is [_, ..] || IsAcrossSites(key);
         return _lastSurvey = new Survey(now, census, holdings);
 
         bool IsOwnHolder(NodeId node) => IsAcrossSites(key) && desk.Sites.IsLocal(node);

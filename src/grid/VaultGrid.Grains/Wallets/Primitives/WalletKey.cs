@@ -37,7 +37,7 @@ internal sealed record WalletKey(Hash256 Key, KeyKind Kind, Hash256 PolicyHash, 
         CancellationToken cancellationToken
     )
     {
-        // Every payment looks its key up, so no holder is asked: one that hangs would delay them all.
+        // Every payment looks its key up, so holders are not asked each time: one that hangs would delay them all.
         if (hash is { } sought && known is null or { Version: not null })
         {
             var told = await grains.GetGrain<ISharedKeyGrain>(sought.ToString()).GetKnownAsync(cancellationToken);
