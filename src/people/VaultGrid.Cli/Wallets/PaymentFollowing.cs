@@ -107,10 +107,16 @@ internal sealed class PaymentFollowing(string wait) : OptionGroup
         );
     }
 
+    private static bool IsApprovedAndWaits(PaymentStatus payment) =>
+        payment
+            is { State: PaymentStates.Unsigned, Reason: { Kind: ReasonKind.EarlierPayment or ReasonKind.Delay } or { Total: not null } };
+
     private void HandOut(Invocation run, PaymentStatus payment)
     {
         if (run.Get(_out) is not { } path)
         {
+            if (IsApprovedAndWaits(payment))
+                return;
             var again = $"vaultgrid wallet status {payment.Account} {payment.Id} --out FILE";
             run.Screen.Progress(
                 payment.RequestId is { } filed
