@@ -106,31 +106,61 @@ public sealed class TotalsAdmissionTests : PayingDeskTests
     }
 
     [Fact]
-    public async Task Approved_payment_does_not_take_the_room_of_an_earlier_one_that_keeps_its_place()
+    public async Task Approved_payment_does_not_take_the_room_of_one_that_keeps_its_place()
     {
         await OpenPayingDeskAsync("evm+quorum-total+slow-polls");
-        var earlier = await AskAsync("earlier", "6", givesWay: false);
+        var (yielding, keeping) = (await AskAsync("yielding", "6"), await AskAsync("keeping", "6", givesWay: false));
 
-        await ApproveAsync(await AskAsync("later", "6"));
+        await ApproveAsync(yielding);
         await World.SleepAsync(60);
 
-        Assert.Contains("behind payment earlier", await AlarmAsync(), StringComparison.Ordinal);
-        await ApproveAsync(earlier);
-        await UntilAsync("earlier", Final);
-        Assert.Null((await GetAsync("later")).Nonce);
+        Assert.Contains("behind payment keeping", await AlarmAsync(), StringComparison.Ordinal);
+        await ApproveAsync(keeping);
+        await UntilAsync("keeping", Final);
+        Assert.Null((await GetAsync("yielding")).Nonce);
     }
 
     [Fact]
-    public async Task Approved_payment_is_not_kept_from_its_nonce_by_later_orders_that_keep_their_place()
+    public async Task Alarm_comes_for_an_account_that_has_signed_nothing_since_its_silo_started()
     {
         await OpenPayingDeskAsync("evm+quorum-total+slow-polls");
-        var earlier = await AskAsync("earlier");
-        await World.SleepAsync(2);
-        await AskAsync("later", givesWay: false);
+        await Desk.Estate.Home.RestartAsync();
 
-        await ApproveAsync(earlier);
+        await AskAsync("keeping", givesWay: false);
+        await ApproveAsync(await AskAsync("yielding"));
+        await World.SleepAsync(120);
 
-        await UntilAsync("earlier", Signed);
+        Assert.Contains("behind payment keeping", await AlarmAsync(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Approved_payment_does_not_wait_for_orders_that_came_during_its_wait()
+    {
+        await OpenPayingDeskAsync("evm+quorum-total+slow-polls");
+        var before = await AskAsync("before", givesWay: false);
+        await ApproveAsync(await AskAsync("yielding"));
+        await World.SleepAsync(10);
+        await AskAsync("during", givesWay: false);
+
+        await ApproveAsync(before);
+
+        await UntilAsync("yielding", Signed);
+    }
+
+    [Fact]
+    public async Task Approved_payment_takes_the_nonce_of_an_unapproved_filler_below_an_unsigned_order()
+    {
+        await OpenPayingDeskAsync("evm+total+slow-polls");
+        await AskAsync("abandoned", givesWay: false);
+        await ApproveAsync(await AskAsync("behind", givesWay: false, fillsGaps: false));
+        await AskAsync("unapproved", givesWay: false, fillsGaps: false);
+        await UntilAsync("behind", Signed);
+        await Wallet.CancelAsync(Hot, "abandoned", new(), Cancellation).OrSetback();
+        await World.SleepAsync(60);
+
+        await ApproveAsync(await AskAsync("another"));
+
+        await UntilAsync("another", Final);
     }
 
     [Theory, InlineData("evm+quorum-total+slow-polls"), InlineData("evm+cluster-key+quorum-total+slow-polls")]
@@ -151,20 +181,22 @@ public sealed class TotalsAdmissionTests : PayingDeskTests
     }
 
     [Fact]
-    public async Task Approved_payment_gets_no_nonce_while_a_restored_keeper_admits_nothing()
+    public async Task Restored_node_gives_no_payment_a_nonce_and_keeps_no_later_one()
     {
         await OpenPayingDeskAsync("evm+quorum-total+slow-polls");
         var keeper = Desk.Estate.Enclaves[0];
         await Scene.Mishaps.CopyAsync();
         await ApproveAsync(await AskAsync("forgotten"));
         await UntilAsync("forgotten", Final);
+        var earlier = await AskAsync("earlier");
         await Scene.Mishaps.RestoreNodeAsync(keeper);
         await World.SleepAsync(60);
 
-        await ApproveAsync(await AskAsync("approved", "2"));
-        await World.SleepAsync(20);
+        await ApproveAsync(earlier);
+        await ApproveAsync(await AskAsync("later"));
 
-        var waiting = await GetAsync("approved");
+        await UntilAsync("later", Final);
+        var waiting = await GetAsync("earlier");
         Assert.Null(waiting.Nonce);
         Assert.Contains($"node {keeper.Node} is new or was restored", waiting.Detail, StringComparison.Ordinal);
     }
@@ -268,8 +300,7 @@ public sealed class TotalsAdmissionTests : PayingDeskTests
     // Each fits the total alone. The silo gives the first a nonce, and the enclaves refuse it.
     private async Task ApproveTwoUnderHiddenFreezeAsync()
     {
-        // The order of approval counts.
-        var (later, earlier) = (await AskAsync("later", "6"), await AskAsync("earlier", "6"));
+        var (earlier, later) = (await AskAsync("earlier", "6"), await AskAsync("later", "6"));
         await Scene.Freezing.BeginAsync(client: null);
         Scene.Freezing.Hide();
 

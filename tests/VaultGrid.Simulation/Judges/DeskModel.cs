@@ -54,8 +54,8 @@ internal sealed class DeskModel(Scene scene, Desk desk)
         if (one.AwaitsApprovers(World.Now) || one is { Told: Cause.Displaced, TimesPaid: 0 } || IsBeyondCeiling(one))
             return true;
 
-        // A gap's filler is signed under the permit of the payment behind it.
-        if (ProgressJudge.IsBehindFiller(one) && MayBeTrue(Cause.Freeze, one, World.Now))
+        // A gap's filler is signed under the permit of a payment behind it, and within the fee which that one has offered for it.
+        if (ProgressJudge.IsBehindFiller(one) && (MayBeTrue(Cause.Freeze, one, World.Now) || OpenOfSameAccount(one).Any(IsBeyondCeiling)))
             return true;
         if (one.IsSigned && !one.MayBeUnderpriced)
             return one.Told == Cause.Funds && MayBeTrue(Cause.Funds, one, World.Now);

@@ -3,11 +3,17 @@ namespace VaultGrid.Simulation;
 /// <summary>The last phase. Fees fall and the operator does what the manual says. All must then be well within 15 minutes.</summary>
 internal sealed class Repair(Scene scene, Task work)
 {
+    // Each gap that is filled after a delay adds a minute.
+    private const int MostGaps = 45;
+
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(15);
 
     private (Promise Promise, string Why) _awaited;
 
     private World World => scene.World;
+
+    // A desk with the quorum's total has a permit to itself, without a delay.
+    private bool AreFillersDelayed => scene.Estate.Setup.Has(Feature.Delay) && !scene.Estate.Setup.Has(Feature.QuorumTotal);
 
     public async Task DemandAsync()
     {
@@ -16,14 +22,15 @@ internal sealed class Repair(Scene scene, Task work)
         var demands = scene.Estate.Troubles[Part.Grid].DuringAsync(DemandAllAsync);
 
         // By minutes, since a leap of the clock would end one long timer.
-        for (var minutes = 0; minutes < Patience.TotalMinutes && !demands.IsCompleted; )
+        for (var (minutes, gaps) = (0, 0); minutes < Patience.TotalMinutes + gaps && !demands.IsCompleted; minutes++)
         {
             var gap = ProgressJudge.FillerNonceIn(_awaited.Why);
             await Task.WhenAny(demands, World.SleepAsync(60));
-            if (scene.Estate.Setup.Has(Feature.Delay) && ProgressJudge.FillerNonceIn(_awaited.Why) > gap)
+            if (AreFillersDelayed && gaps < MostGaps && ProgressJudge.FillerNonceIn(_awaited.Why) > gap)
+            {
                 World.Allow(Allowance.GapsInTurn);
-            else
-                minutes++;
+                gaps++;
+            }
         }
 
         if (demands.IsCompleted)

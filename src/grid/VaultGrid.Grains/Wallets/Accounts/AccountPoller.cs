@@ -67,6 +67,10 @@ internal sealed class AccountPoller(ActiveAccount account, TimeProvider time)
         _ = await account.Barrier.PublishDroppedPaymentsAsync();
         if (isFullPoll)
             await account.Barrier.GuardUnsignedOrdersAsync();
+
+        // The standstill alarm needs the chain's next nonce, even where no payment is signed.
+        if (!account.Tracker.HasReadChain && account.Standstill.IsAnyKeptFromNonce())
+            chainFailure ??= await account.Tracker.TrackNowAsync([], cancellationToken);
         if (chainFailure is not null)
             return chainFailure;
 

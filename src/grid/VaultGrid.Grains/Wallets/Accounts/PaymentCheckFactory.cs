@@ -31,7 +31,7 @@ internal sealed class PaymentCheckFactory(
             externalCheck,
             new RequiredSignersOnlineCheck(grains),
             new PolicyDelayCheck(requests, onChain, state, time),
-            new UnsignedPredecessorCheck(state),
+            new UnsignedPredecessorCheck(onChain, state),
             // May raise the fee, which the next two checks count.
             new FeeCheck(onChain, terms),
             new FundsCheck(onChain),

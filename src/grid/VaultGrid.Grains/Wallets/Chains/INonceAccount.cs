@@ -36,6 +36,9 @@ internal interface INonceAccount : IChainAccount
     /// <summary>The nonce that the chain takes next, as the nodes last told it.</summary>
     ulong NextNonce { get; }
 
+    /// <summary>The nonce that the next order would get, which may be that of an unsigned filler.</summary>
+    ulong FreeNonce();
+
     /// <summary>False where the nodes say that their pools have no transaction with this nonce, the first that the wallet lacks.</summary>
     Task<bool> MayBePooledAsync(ulong nonce, CancellationToken cancellationToken);
 

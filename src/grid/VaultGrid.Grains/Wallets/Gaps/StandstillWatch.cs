@@ -27,18 +27,18 @@ internal sealed class StandstillWatch(IChainAccount onChain, AccountState state,
             await state.ChangeAccountAsync(row => row with { StandstillAlarm = alarm });
     }
 
+    /// <summary>True while a payment that gives way waits for an unsigned one.</summary>
+    public bool IsAnyKeptFromNonce()
+    {
+        // A payment's reason may be some polls old, so its cause is looked for again.
+        var awaited = state.Open.Where(payment => payment.GivesWay).Select(payment => payment.WaitReason()?.Payment).ToHashSet();
+        return state.Open.Any(payment => awaited.Contains(payment.Id) && UnsignedPredecessorCheck.IsUncounted(payment));
+    }
+
     private static TimeSpan PatienceFor(Payment? blocker) =>
         blocker is { State: PaymentState.Sent } && blocker.WaitReason()?.Kind is ReasonKind.InProgress or ReasonKind.NotReplaced
             ? MempoolPatience
             : Patience;
-
-    // A payment's reason may be some polls old, so its cause is looked for again.
-    private bool IsAnyKeptFromNonce() =>
-        state.Open.Any(payment =>
-            payment.GivesWay
-            && payment.WaitReason()?.Kind == ReasonKind.EarlierPayment
-            && UnsignedPredecessorCheck.Find(state, payment) is not null
-        );
 
     private string? FindAlarm(ulong nonce)
     {

@@ -28,6 +28,9 @@ internal sealed class NonceAllocator(IChainAccount onChain, AccountState state, 
     // Read under the lock: since the command began, the account may have been reloaded from a database that lost assigned nonces.
     private bool IsCaughtUp => state.Replica.IsCaughtUp;
 
+    /// <summary>True for an unsigned gap filler, whose nonce the next payment takes.</summary>
+    public static bool MakesWay(Payment payment) => payment is { Order: null, State: PaymentState.AwaitsSignature };
+
     /// <summary>
     /// Refuses an order because too many payments are unfinished. Retriable if payments restored from the ledger have pushed the count over
     /// the limit, which lasts only until the next poll.
@@ -172,8 +175,7 @@ internal sealed class NonceAllocator(IChainAccount onChain, AccountState state, 
         return payment.FreesId ? NonceConflictRefusal(Why) : payment;
     }
 
-    private Payment? FindUnsignedGapFiller() =>
-        state.Open.FirstOrDefault(payment => payment is { Order: null, State: PaymentState.AwaitsSignature });
+    private Payment? FindUnsignedGapFiller() => state.Open.FirstOrDefault(MakesWay);
 
     // A real payment closes a nonce gap as well as a zero-value filler does, and saves the filler's fee.
     private Task<Payment> DropGapFillerAsync(Payment filler, string successor, CancellationToken cancellationToken)

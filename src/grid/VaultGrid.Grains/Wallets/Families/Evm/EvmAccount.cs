@@ -232,6 +232,8 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountSt
 
     public ulong? FirstUnsignedNonce() => FirstFreeNonce(state.PaymentsFromNonce(_mined).Where(payment => payment.CanBeSent()), _mined);
 
+    public ulong FreeNonce() => FirstFreeNonce(state.PaymentsFromNonce(_mined).Where(payment => !NonceAllocator.MakesWay(payment)), _mined);
+
     public async Task<SendAnswer> SendAsync(PaymentVersion version, CancellationToken cancellationToken)
     {
         var signed = EthereumTransaction.DecodeSigned(version.Raw.Span).Value;

@@ -1,18 +1,18 @@
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>
-/// Under totals, gives a payment no transaction nonce behind an earlier one that has no signature. Holders haven't counted that one, so the
-/// later could take its room and then wait behind it until the total renews.
+/// Under totals, gives a payment no transaction nonce above that of an unsigned one. Holders haven't counted that one, so the later could
+/// take its room and then wait behind it until the total renews.
 /// </summary>
-internal sealed class UnsignedPredecessorCheck(AccountState state) : IPaymentCheck
+internal sealed class UnsignedPredecessorCheck(IChainAccount onChain, AccountState state) : IPaymentCheck
 {
-    /// <summary>The payment that keeps this one, which gives way, from its nonce.</summary>
-    public static Payment? Find(AccountState state, Payment waiting) =>
-        state.Open.FirstOrDefault(other => AwaitsSignature(other) && IsAhead(other, waiting));
+    /// <summary>True for a payment that has its nonce and needs approvals. An own call's room is reserved when it is ordered.</summary>
+    public static bool IsUncounted(Payment payment) =>
+        payment.Phase() is PaymentPhase.AwaitsApprovals or PaymentPhase.AwaitsBatch or PaymentPhase.Renumbered;
 
     public Task<Refusal?> BeforeSigningAsync(SigningCandidate candidate, CancellationToken cancellationToken)
     {
-        if (candidate is not { NeedsNonce: true, Policy.Rules.HasTotals: true } || Find(state, candidate.Payment) is not { } earlier)
+        if (candidate is not { NeedsNonce: true, Policy.Rules.HasTotals: true } || FindLast(candidate.Payment) is not { } earlier)
             return Task.FromResult<Refusal?>(null);
         var refusal = new Refusal(
             RefusalCode.GridUnavailable,
@@ -24,10 +24,12 @@ internal sealed class UnsignedPredecessorCheck(AccountState state) : IPaymentChe
         return Task.FromResult<Refusal?>(refusal);
     }
 
-    private static bool AwaitsSignature(Payment payment) =>
-        payment.Phase() is PaymentPhase.AwaitsApprovals or PaymentPhase.AwaitsBatch or PaymentPhase.Renumbered;
+    private Payment? FindLast(Payment waiting)
+    {
+        var free = ((INonceAccount)onChain).FreeNonce();
 
-    // Later orders that keep their place could starve the waiting payment. One with keepers gave way too, and was approved sooner.
-    private static bool IsAhead(Payment other, Payment waiting) =>
-        other.Ordered <= waiting.Ordered || other.Versions[0].ReadRequest().Keepers is not null;
+        // Orders that came during the wait don't prolong it, or they could starve the payment.
+        var awaited = waiting.Reason is { Kind: ReasonKind.EarlierPayment, Nonce: { } nonce } ? (ulong)nonce : free;
+        return state.Open.Where(other => other.Nonce < free && other.Nonce <= awaited && IsUncounted(other)).MaxBy(other => other.Nonce);
+    }
 }

@@ -38,6 +38,12 @@ internal sealed class TotalsPreview(WalletTotals totals, TimeProvider time)
             : null;
     }
 
+    /// <summary>The holders that admit no approved payment under a total, since they have lost their past.</summary>
+    public async Task<List<NodeId>> FindBlindAsync(WalletKey key, CancellationToken cancellationToken) =>
+        key.Policy.Rules?.Rules.Any(rule => rule.Callers.IsEmpty && rule.Totals.Length + rule.FeeTotals.Length > 0) is true
+            ? [.. (await totals.ReadAsync(key, cancellationToken)).SelectMany(view => view.Blind, (_, blind) => blind.Node)]
+            : [];
+
     private static List<RuleSettlement> SettlementsOf(PaymentTerms terms, IEnumerable<SigningReading> readings) =>
         [.. readings.Select(terms.Judge).OfType<Judgement.Permitted>().Select(permitted => permitted.Settlement)];
 

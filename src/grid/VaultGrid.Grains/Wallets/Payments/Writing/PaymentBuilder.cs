@@ -112,7 +112,7 @@ internal sealed class PaymentBuilder(
         if (!(await gapOffers.EstimateFillerFeeAsync(order.FillGaps, terms, cancellationToken)).Is(out var fillerFee, out refusal))
             return refusal;
         var keepers = MayDeferNonce(order, transfer, terms)
-            ? await WalletKeepers.ChooseAsync(grains, terms.Key!, time.GetUtcNow(), cancellationToken)
+            ? await WalletKeepers.ChooseAsync(grains, totals, terms.Key!, time.GetUtcNow(), cancellationToken)
             : null;
         return new Func<Outcome<Payment>>(() =>
             draftNow().Then(draft => Build(order, terms, transfer, payee.Name, draft, fillerFee, keepers))

@@ -9,6 +9,7 @@ internal static class WalletKeepers
     /// <summary>As many serving nodes as sign together; null where there are too few, or where the key is dealt or across sites.</summary>
     public static async Task<NonceKeepers?> ChooseAsync(
         IGrainFactory grains,
+        TotalsPreview totals,
         WalletKey key,
         DateTimeOffset now,
         CancellationToken cancellationToken
@@ -19,10 +20,9 @@ internal static class WalletKeepers
         if (key.Threshold > 1 || holders?.Any(holder => nodes.All(node => node.Node != holder.Node)) is true)
             return null;
         var signers = key.Version?.Faulty + 1 ?? 1;
-        ImmutableArray<KeeperNode> keepers =
-        [
-            .. Serving(nodes, key.Key).Where(node => holders?.Contains(new(node.Node, node.Device)) is not false).Take(signers),
-        ];
+        var serving = Serving(nodes, key.Key).Where(node => holders?.Contains(new(node.Node, node.Device)) is not false);
+        var blind = await totals.FindBlindAsync(key, cancellationToken);
+        ImmutableArray<KeeperNode> keepers = [.. serving.OrderBy(node => blind.Contains(node.Node)).Take(signers)];
         return keepers.Length == signers ? new NonceKeepers(keepers, DateTimeOffset.FromUnixTimeSeconds(now.ToUnixTimeSeconds())) : null;
     }
 
