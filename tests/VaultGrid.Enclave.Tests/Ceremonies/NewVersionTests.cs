@@ -1,3 +1,5 @@
+using VaultGrid.Protocols.Frost;
+
 namespace VaultGrid.Enclave.Tests;
 
 /// <summary>New shares of the same key: always exactly one usable sharing, and what was replaced is of no use.</summary>
@@ -160,6 +162,23 @@ public sealed class NewVersionTests
         // Nobody helps whoever has a share, and the share of before is of no use.
         await grid["2/2"].RefusesAsync(RefusalCode.StateConflict, await grid.Repair(refresh.Certified, "2/2", "1/1", "2/1").OpeningAsync());
         await grid["1/1"].RefusesAsync(RefusalCode.StateConflict, await grid.Repair(first.Certified, "2/2", "1/1", "2/1").OpeningAsync());
+    }
+
+    [Fact]
+    public async Task A_holder_that_awaits_its_repair_judges_no_request()
+    {
+        await using var grid = await SharedGrid.StartAsync();
+        var first = await grid.Generate(KeyKind.FrostSecp256k1).RunAsync();
+        var refresh = grid.Refresh(first.Certified, grid.RefreshRequest(first.Certified));
+        refresh.Silent.Add("2/2");
+        await refresh.RunAsync();
+        await grid["2/2"].AskAsync(new LearnVersionCall(refresh.Certified, null, default, []));
+
+        var session = new SharedSession(grid, refresh.Certified, FrostProtocol.Name, "1/1", "2/2");
+        await session.PlanAsync(SessionPurpose.Request, new byte[32]);
+
+        await grid["1/1"].RefusesAsync(RefusalCode.RequestMalformed, session.Opening("no request"u8.ToArray()));
+        await grid["2/2"].RefusesAsync(RefusalCode.StateConflict, session.Opening("no request"u8.ToArray()));
     }
 
     [Fact]

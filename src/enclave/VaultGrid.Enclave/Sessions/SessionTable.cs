@@ -248,7 +248,7 @@ internal sealed class SessionTable(
             return new Refusal(RefusalCode.SessionMismatch, $"another device key of node {impostor.Node} holds the share of this key");
 
         // Before the rules: a holder that awaits its repair admits nothing under a total, and that refusal would end the payment.
-        if (key.Material is Share { IsHeld: false })
+        if (key.Material is Share { Secret: null })
             return key.NoShare();
         if (state.NamesDevices && key.Material is DealtShare dealt)
         {
