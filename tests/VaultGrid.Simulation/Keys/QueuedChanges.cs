@@ -6,6 +6,7 @@ internal sealed class QueuedChanges(KeptKey key, Estate estate)
     private const int Length = 3;
 
     private readonly List<(RequestId Id, KeyPolicy Next)> _filed = [];
+    private readonly Dictionary<Hash256, RequestSubmission> _submissions = [];
 
     private IVaultGrid Grid => estate.Home.Grid;
 
@@ -36,6 +37,7 @@ internal sealed class QueuedChanges(KeptKey key, Estate estate)
             var status = await Task.FromResult(found).OrSetback();
             if (status.State == "open")
             {
+                await FileForgottenBasisAsync(status, change.Next);
                 var isUnwanted = status.Rejections is [_, ..] || await HasLostItsBasisAsync(status, change.Next);
                 await (isUnwanted ? RejectAsync(change.Id) : ApproveAsync(change));
                 open ??= $"the change to policy {change.Next.Number} is open: {status.Refusal?.Detail}";
@@ -54,7 +56,9 @@ internal sealed class QueuedChanges(KeptKey key, Estate estate)
     {
         var next = await Task.FromResult(change).OrSetback();
         var request = RequestDocument.Of(Administrators.For(estate.Admins.Papers.ChangePolicy(key.Key, basis, next), holders));
-        await Grid.SubmitAsync(new RequestSubmission(request.Utf8, next.ToUtf8()) { ExecuteWhenApproved = true }, default).OrSetback();
+        var submission = new RequestSubmission(request.Utf8, next.ToUtf8()) { ExecuteWhenApproved = true };
+        await Grid.SubmitAsync(submission, default).OrSetback();
+        _submissions[next.Hash()] = submission;
         _filed.Add((request.Request.Id, next));
         return _filed[^1];
     }
@@ -64,6 +68,14 @@ internal sealed class QueuedChanges(KeptKey key, Estate estate)
     {
         estate.Judge.Order.Executing(change.Next);
         _ = await estate.Admins.ApproveAsync(estate.Home, change.Id).WhyNot();
+    }
+
+    // The grid can't tell a change that its database has lost from one that is yet to be filed, so it waits. People file it again.
+    private async Task FileForgottenBasisAsync(RequestStatus open, KeyPolicy next)
+    {
+        var isStale = estate.HasForgotten && open.Refusal?.Code == RefusalCode.StateStale.Name();
+        if (isStale && next.Predecessor is { } basis && _submissions.TryGetValue(basis, out var submission))
+            _ = await Grid.SubmitAsync(submission, default);
     }
 
     // A restore has lost the policy that it builds on, or the filer of that policy has given up. People reject such a change.
