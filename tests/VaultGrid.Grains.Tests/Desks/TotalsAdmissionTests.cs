@@ -148,6 +148,23 @@ public sealed class TotalsAdmissionTests : PayingDeskTests
     }
 
     [Fact]
+    public async Task Payments_that_waited_for_the_same_order_wait_for_each_other()
+    {
+        await OpenPayingDeskAsync("evm+ecdsa+quorum-total+slow-polls");
+        var keeping = await AskAsync("keeping", "0.1", givesWay: false);
+        await ApproveAsync(await AskAsync("first", "6"));
+        await ApproveAsync(await AskAsync("second", "6"));
+        await World.SleepAsync(30);
+
+        await ApproveAsync(keeping);
+        await Scene.Freezing.BeginAsync(client: null);
+        Scene.Freezing.Hide();
+        await World.SleepAsync(60);
+
+        Assert.Single([await GetAsync("first"), await GetAsync("second")], payment => payment.Nonce is not null);
+    }
+
+    [Fact]
     public async Task Approved_payment_takes_the_nonce_of_an_unapproved_filler_below_an_unsigned_order()
     {
         await OpenPayingDeskAsync("evm+total+slow-polls");

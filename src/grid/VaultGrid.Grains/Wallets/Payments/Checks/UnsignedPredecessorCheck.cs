@@ -27,9 +27,10 @@ internal sealed class UnsignedPredecessorCheck(IChainAccount onChain, AccountSta
     private Payment? FindLast(Payment waiting)
     {
         var free = ((INonceAccount)onChain).FreeNonce();
-
-        // Orders that came during the wait don't prolong it, or they could starve the payment.
         var awaited = waiting.Reason is { Kind: ReasonKind.EarlierPayment, Nonce: { } nonce } ? (ulong)nonce : free;
-        return state.Open.Where(other => other.Nonce < free && other.Nonce <= awaited && IsUncounted(other)).MaxBy(other => other.Nonce);
+        return state.Open.Where(other => other.Nonce < free && IsUncounted(other) && IsAhead(other)).MaxBy(other => other.Nonce);
+
+        // Orders that came during the wait could starve the payment. One with keepers gave way too, and has its approvals.
+        bool IsAhead(Payment other) => other.Nonce <= awaited || other.Versions[0].ReadRequest().Keepers is not null;
     }
 }
