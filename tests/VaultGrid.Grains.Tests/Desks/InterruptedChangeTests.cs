@@ -13,15 +13,17 @@ public sealed class InterruptedChangeTests : PayingDeskTests
     [Fact]
     public async Task Key_learns_the_changes_that_a_failover_lost_although_its_first_try_fails()
     {
-        await OpenPayingDeskAsync("evm+slow-polls");
-        var site = Desk.Estate.Home;
+        // Without a wallet, whose look-up would ask the holders too.
+        await OpenAsync("ecdsa");
+        await World.SleepAsync(60);
+        var site = Scene.Estate.Home;
         var copy = site.Database.Copy();
         await PolicyChanges.ChangePriceAsync(Scene, site, times: 2);
         var (inForce, _) = await Key.DescribeAsync(site);
 
         // The refresh's write fails, so the key's grain starts anew. The prices' grain fails its own first write only after that.
         site.Database.GoBackTo(copy);
-        Desk.Estate.Troubles[Part.Grid].IsSet = true;
+        Scene.Estate.Troubles[Part.Grid].IsSet = true;
         await InsistAsync("a refresh", () => Key.RefreshAsync(site));
         await World.SleepAsync(60);
 
