@@ -98,9 +98,15 @@ internal sealed class TotalView
         where stated.All.Any(one => one.Said.Find(name) is not null)
         select new TotalView(name, limit, rules, stated);
 
-    /// <summary>The total for a payment that only these nodes may sign; the same view where one of them has stated no count.</summary>
-    public TotalView KeptBy(ImmutableArray<NodeId> keepers) =>
-        keepers.Intersect(Silent).Any() ? this : new(Name, Limit, Rules, _stated) { Keepers = keepers };
+    /// <summary>
+    /// The total for a payment that only these nodes may sign. It differs only while one of them is blind, or another holder is silent:
+    /// otherwise a single keeper that states too much would hold the payment up.
+    /// </summary>
+    public TotalView KeptBy(ImmutableArray<NodeId> keepers)
+    {
+        var differs = Silent is [] ? Blind.Any(blind => keepers.Contains(blind.Node)) : !keepers.Intersect(Silent).Any();
+        return differs ? new(Name, Limit, Rules, _stated) { Keepers = keepers } : this;
+    }
 
     public UInt256 SpentAt(DateTimeOffset time) =>
         IsDealt
@@ -112,10 +118,9 @@ internal sealed class TotalView
     {
         var rooms = IsDealt
             ? _counts.GroupBy(one => one.Node.Cluster, (_, nodes) => nodes.Max(one => one.Count.RoomAlone(time)))
-            : _counts.Where(one => MaySign(one.Node)).Select(one => one.Count.RoomAlone(time));
+            : _counts.Where(one => Keepers.IsEmpty || Keepers.Contains(one.Node)).Select(one => one.Count.RoomAlone(time));
         var alone = rooms.OrderDescending().ElementAtOrDefault(Signers - 1);
-        var admitting = _settled.Counts.Where((count, holder) => MaySign(_counts[holder].Node) && count.Admits(time));
-        var canPool = CanPool && admitting.Count() >= Signers;
+        var canPool = CanPool && _settled.Counts.Count(count => count.Admits(time)) >= Signers;
         return canPool && _settled.Room(time) is { } pooled && pooled > alone ? pooled : alone;
     }
 
@@ -134,6 +139,4 @@ internal sealed class TotalView
 
         return low < Changes.Count ? Changes[low] : null;
     }
-
-    private bool MaySign(NodeId node) => Keepers.IsEmpty || Keepers.Contains(node);
 }
