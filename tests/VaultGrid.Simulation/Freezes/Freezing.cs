@@ -13,6 +13,7 @@ internal sealed class Freezing
     private readonly Condition _key;
     private readonly Condition _client;
     private KeyFreeze? _freeze;
+    private (KeyFreeze Freeze, int Restores)? _lifted;
     private TimeSpan? _holdsSince;
     private bool _holdsAgainstLiar;
     private bool _isLifting;
@@ -55,8 +56,21 @@ internal sealed class Freezing
             return;
         (_isLifting, _holdsSince, _holdsAgainstLiar, _hider.IsOn) = (true, null, false, false);
         await _scene.Key.ChangeRoutinelyAsync(Estate.Home, policy => policy.Lifting(freeze));
+        _lifted = (freeze, Estate.Judge.Restores);
         if (ReferenceEquals(_freeze, freeze))
             (_freeze, _isLifting, _key.IsSet, _client.IsSet) = (null, false, false, false);
+    }
+
+    /// <summary>Also lifts the last freeze again, where a later restore of the key has brought a policy without its lift.</summary>
+    public async Task LiftForGoodAsync()
+    {
+        if (_freeze is null && _lifted is var (freeze, restores) && restores < Estate.Judge.Restores)
+        {
+            var (policy, _) = await _scene.Key.DescribeAsync(Estate.Home);
+            _freeze = policy.Lifts.Contains(freeze.Mark) ? null : freeze;
+        }
+
+        await LiftAsync();
     }
 
     /// <summary>Until the lift, the silo asks as if nothing were frozen. The lying holder of a shared key forgets the freeze.</summary>

@@ -60,7 +60,7 @@ internal sealed class Repair(Scene scene, Task work)
         }
 
         await UntilAsync(Promise.ChangesEnd, scene.Key.Queue.DemandEndedAsync);
-        await UntilAsync(Promise.KeySigns, scene.Freezing.LiftAsync);
+        await UntilAsync(Promise.KeySigns, scene.Freezing.LiftForGoodAsync);
         if (scene.Business is { } business)
             await DemandOfAsync(business);
         else

@@ -68,11 +68,13 @@ internal sealed class Estate
     public bool AwaitsSpare { get; set; }
 
     /// <summary>A database has gone back, or was lost.</summary>
-    public bool HasForgotten { get; private set; }
+    public bool HasForgotten => TimesForgotten > 0;
+
+    public int TimesForgotten { get; private set; }
 
     public void OnForgetting(Site site, TimeSpan? copied)
     {
-        HasForgotten = true;
+        TimesForgotten++;
         if (site == Home)
             HomeForgets?.Invoke(copied);
     }

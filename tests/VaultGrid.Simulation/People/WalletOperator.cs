@@ -5,6 +5,8 @@ internal sealed class WalletOperator(Business business)
 {
     private const long FirstBlock = 1;
 
+    // By account: how often the database had gone back at its last rescan.
+    private readonly Dictionary<string, int> _rescanned = [];
     private string? _lacks;
 
     /// <summary>True once forgotten payments may turn up, which only the operator can adopt.</summary>
@@ -90,13 +92,15 @@ internal sealed class WalletOperator(Business business)
         return Wallet.CancelBatchAsync(one.Account.Name, batch, new(), default).OrSetback();
     }
 
-    // A screened key spends only what its watcher has seen come.
+    // A screened key spends only what its watcher has seen come. Payments wait for a rescan, so it is ordered once for each restore.
     private async Task RescanAsync()
     {
-        foreach (var account in Desk.Accounts.Where(_ => Desk is { IsScreened: true, Estate.HasForgotten: true }))
+        var restores = Desk.Estate.TimesForgotten;
+        foreach (var account in Desk.Accounts.Where(one => Desk.IsScreened && _rescanned.GetValueOrDefault(one.Name) < restores))
         {
             if (!((await Wallet.GetWatchAsync(account.Name, default).OrSetback()).FirstBlock <= FirstBlock))
                 await Wallet.WatchAsync(account.Name, new() { RescanFrom = FirstBlock }, default).OrSetback();
+            _rescanned[account.Name] = restores;
         }
     }
 
