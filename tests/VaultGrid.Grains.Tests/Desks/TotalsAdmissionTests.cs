@@ -203,8 +203,7 @@ public sealed class TotalsAdmissionTests : PayingDeskTests
         await OpenPayingDeskAsync("evm+quorum-total+slow-polls");
         var keeper = Desk.Estate.Enclaves[0];
         await Scene.Mishaps.CopyAsync();
-        await ApproveAsync(await AskAsync("forgotten"));
-        await UntilAsync("forgotten", Final);
+        await PayByQuorumAsync("forgotten", "1");
         var earlier = await AskAsync("earlier");
         await Scene.Mishaps.RestoreNodeAsync(keeper);
         await World.SleepAsync(60);
@@ -216,6 +215,47 @@ public sealed class TotalsAdmissionTests : PayingDeskTests
         var waiting = await GetAsync("earlier");
         Assert.Null(waiting.Nonce);
         Assert.Contains($"node {keeper.Node} is new or was restored", waiting.Detail, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Approved_payment_gets_no_nonce_for_room_that_its_keepers_lack_beside_a_restored_holder()
+    {
+        await OpenPayingDeskAsync("evm+ecdsa+four-holders+quorum-total+slow-polls");
+        var holders = Desk.Estate.Enclaves.ToList();
+        await RestoreAfterPaymentAsync(holders[^1]);
+        Desk.Estate.Troubles[Part.Grid].IsSet = true;
+
+        // The restored holder keeps the others from pooling, so a payment that one keeper missed stays on the other's count.
+        await PayByQuorumAsync("by-both-keepers", "1.2");
+        holders[1].Kill();
+        await World.SleepAsync(30);
+        await PayByQuorumAsync("by-one-keeper", "1.2");
+        holders[1].Start();
+        await World.SleepAsync(90);
+
+        await AssertWaitsAsideAsync(await AskAsync("short", "1.2"));
+    }
+
+    [Fact]
+    public async Task Approved_payment_gets_no_nonce_while_its_keeper_is_blind_though_the_lost_amount_has_left_the_period()
+    {
+        await OpenPayingDeskAsync("evm+ecdsa+quorum-total+slow-polls");
+        var holders = Desk.Estate.Enclaves.ToList();
+        await RestoreAfterPaymentAsync(holders[0]);
+        Scene.Leap(TimeSpan.FromHours(12));
+        await World.SleepAsync(60);
+        Desk.Estate.Troubles[Part.Grid].IsSet = true;
+
+        // A blind holder becomes a keeper only for want of another.
+        holders[2].Kill();
+        await World.SleepAsync(30);
+        var asked = await AskAsync("short", "1");
+        holders[2].Start();
+        await World.SleepAsync(60);
+        Scene.Leap(TimeSpan.FromHours(12));
+        await World.SleepAsync(120);
+
+        await AssertWaitsAsideAsync(asked);
     }
 
     [Fact]
@@ -312,6 +352,31 @@ public sealed class TotalsAdmissionTests : PayingDeskTests
         await World.SleepAsync(20);
         var freed = await Desk.Grid.Events.ListAsync(new() { Types = [EventTypes.PaymentFreed] }, Cancellation).OrSetback();
         Assert.Equal("above-each", Assert.Single(freed.Items).Data.Payment!.Id);
+    }
+
+    private async Task PayByQuorumAsync(string id, string amount)
+    {
+        await ApproveAsync(await AskAsync(id, amount));
+        await UntilAsync(id, Final);
+    }
+
+    private async Task RestoreAfterPaymentAsync(SimulatedEnclave holder)
+    {
+        await Scene.Mishaps.CopyAsync();
+        await PayByQuorumAsync("forgotten", "1");
+        await Scene.Mishaps.RestoreNodeAsync(holder);
+        await World.SleepAsync(60);
+    }
+
+    // A nonce that the keepers refuse to sign would stop every later payment of the account.
+    private async Task AssertWaitsAsideAsync(PaymentStatus asked)
+    {
+        await ApproveAsync(asked);
+        await World.SleepAsync(60);
+        Assert.Null((await GetAsync(asked.Id)).Nonce);
+
+        await PayByOwnCallAsync("small");
+        await UntilAsync("small", Final);
     }
 
     // Each fits the total alone. The silo gives the first a nonce, and the enclaves refuse it.

@@ -99,12 +99,12 @@ internal sealed class TotalView
         select new TotalView(name, limit, rules, stated);
 
     /// <summary>
-    /// The total for a payment that only these nodes may sign. It differs only while one of them is blind, or another holder is silent:
+    /// The total for a payment that only these nodes may sign. It differs only while a holder is blind, or one besides them is silent:
     /// otherwise a single keeper that states too much would hold the payment up.
     /// </summary>
     public TotalView KeptBy(ImmutableArray<NodeId> keepers)
     {
-        var differs = Silent is [] ? Blind.Any(blind => keepers.Contains(blind.Node)) : !keepers.Intersect(Silent).Any();
+        var differs = Silent is [] ? Blind.Any() : !keepers.Intersect(Silent).Any();
         return differs ? new(Name, Limit, Rules, _stated) { Keepers = keepers } : this;
     }
 
@@ -118,9 +118,10 @@ internal sealed class TotalView
     {
         var rooms = IsDealt
             ? _counts.GroupBy(one => one.Node.Cluster, (_, nodes) => nodes.Max(one => one.Count.RoomAlone(time)))
-            : _counts.Where(one => Keepers.IsEmpty || Keepers.Contains(one.Node)).Select(one => one.Count.RoomAlone(time));
+            : _counts.Where(one => MaySign(one.Node)).Select(one => one.Count.RoomAlone(time));
         var alone = rooms.OrderDescending().ElementAtOrDefault(Signers - 1);
-        var canPool = CanPool && _settled.Counts.Count(count => count.Admits(time)) >= Signers;
+        var admitting = _settled.Counts.Where((count, holder) => MaySign(_counts[holder].Node) && count.Admits(time));
+        var canPool = CanPool && admitting.Count() >= Signers;
         return canPool && _settled.Room(time) is { } pooled && pooled > alone ? pooled : alone;
     }
 
@@ -139,4 +140,6 @@ internal sealed class TotalView
 
         return low < Changes.Count ? Changes[low] : null;
     }
+
+    private bool MaySign(NodeId node) => Keepers.IsEmpty || Keepers.Contains(node);
 }
