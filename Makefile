@@ -112,9 +112,10 @@ silos: ## kill, add and replace silos under load, into a version with other mess
 
 FAULTS ?= all
 
-sites: precompiled ## four sites share keys under a stream of calls; each is killed, paused, wiped and lies (FAULTS=paused:2,lying:1 picks some)
+sites: precompiled ## four sites share keys under a stream of calls; each is killed, paused, wiped, lies and upgrades (FAULTS=paused:2,lying:1 picks some)
 	@VAULTGRID_SITE_FAULTS=$(FAULTS) eng/only VaultGrid.Operations.Tests -class '*.SitesTests'
 	@cat artifacts/sites/counts.txt
+	@$(if $(filter all,$(FAULTS)),tests/hosts/sites-upgrade)
 
 manifests: ## render k8s/overlays from the Helm chart
 	@eng/setup manifests
