@@ -78,6 +78,13 @@ public interface IWalletAccountGrain : IGrainWithStringKey
     [Alias("resume")]
     Task ResumeAsync(long storedVersion, CancellationToken cancellationToken);
 
+    /// <summary>
+    /// Its payments that have not ended, from memory; of those that only wait for finality, just the first. Empty unless it has the version
+    /// that the caller found stored.
+    /// </summary>
+    [Alias("waiting")]
+    Task<ImmutableArray<Payment>> ListWaitingAsync(long storedVersion, CancellationToken cancellationToken);
+
     /// <summary>Searches its chain, and lists the strangers that nobody has explained.</summary>
     [Alias("strangers")]
     Task<Answer<WalletPage<StrangerReport>>> ListStrangersAsync(string? after, int limit, CancellationToken cancellationToken);

@@ -6,10 +6,11 @@ namespace VaultGrid.Grains.Checks;
 /// No payment is overdue, whatever holds it up. A wait for people, a rule or finality is normal, and warns after hours. Any other wait
 /// fails after minutes.
 /// </summary>
-internal sealed class OverduePaymentCheck(IWalletStore store, WalletChains chains, TimeProvider time) : IGridCheck
+internal sealed class OverduePaymentCheck(IWalletStore store, IGrainFactory grains, WalletChains chains, TimeProvider time) : IGridCheck
 {
     private static readonly TimeSpan UntilSent = TimeSpan.FromMinutes(5);
 
+    private readonly WaitingPayments _payments = new(store, grains, time);
     private Dictionary<(string Account, long Number), Waiting> _waits = [];
 
     public string Name => "payments";
@@ -17,7 +18,7 @@ internal sealed class OverduePaymentCheck(IWalletStore store, WalletChains chain
     public async Task<IEnumerable<CheckFinding>> RunAsync(CheckRound round)
     {
         var counts = await store.CountUnderWayAsync(CancellationToken.None);
-        var payments = counts.Count == 0 ? [] : await store.ListWaitingAsync(CancellationToken.None);
+        var payments = counts.Count == 0 ? [] : await _payments.ListAsync();
         var now = time.GetUtcNow();
         round.Payments =
         [

@@ -1,3 +1,4 @@
+using System.Data.Common;
 using Orleans.Storage;
 using VaultGrid.Grains;
 using VaultGrid.Grains.Wallets;
@@ -228,16 +229,34 @@ internal sealed class WalletStore(ISqlTables tables, IGrainStorageSerializer ser
         return (await tables.ListAsync(query, row => ((PaymentState)row.GetInt32(0), row.GetInt64(1)), cancellationToken)).ToDictionary();
     }
 
-    public Task<IReadOnlyList<Payment>> ListWaitingAsync(CancellationToken cancellationToken) =>
-        AllAsync<Payment>(
+    // An empty list of keys would find nothing, and no account has an empty name.
+    public Task<IReadOnlyList<Payment>> ListWaitingAsync(IEnumerable<string> exceptAccounts, CancellationToken cancellationToken) =>
+        tables.ByKeysAsync(
             new(
                 """
                 SELECT record FROM wallet_payment AS waiting
                 WHERE under_way
                     AND (state <> @included
                         OR number = (SELECT min(number) FROM wallet_payment WHERE account = waiting.account AND state = @included))
+                    AND account NOT IN
                 """,
                 ("@included", (int)PaymentState.Included)
+            ),
+            exceptAccounts.DefaultIfEmpty(""),
+            RecordOf<Payment>,
+            cancellationToken
+        );
+
+    public Task<IReadOnlyList<WalletAccount>> ListBackloggedAsync(int payments, CancellationToken cancellationToken) =>
+        AllAsync<WalletAccount>(
+            new(
+                """
+                SELECT record FROM wallet_account
+                WHERE name IN (
+                    SELECT account FROM wallet_payment WHERE under_way AND state <> @included GROUP BY account HAVING count(*) >= @payments)
+                """,
+                ("@included", (int)PaymentState.Included),
+                ("@payments", payments)
             ),
             cancellationToken
         );
@@ -317,11 +336,8 @@ internal sealed class WalletStore(ISqlTables tables, IGrainStorageSerializer ser
         (await AllAsync<T>(query, cancellationToken)).SingleOrDefault();
 
     private async Task<IReadOnlyList<T>> AllAsync<T>(SqlStatement query, CancellationToken cancellationToken) =>
-        await tables.ListAsync(
-            query,
-            row =>
-                serializer.Deserialize<T>(new BinaryData(row.GetBlob(0)))
-                ?? throw new InvalidOperationException("A row of the wallet is empty."),
-            cancellationToken
-        );
+        await tables.ListAsync(query, RecordOf<T>, cancellationToken);
+
+    private T RecordOf<T>(DbDataReader row) =>
+        serializer.Deserialize<T>(new BinaryData(row.GetBlob(0))) ?? throw new InvalidOperationException("A row of the wallet is empty.");
 }

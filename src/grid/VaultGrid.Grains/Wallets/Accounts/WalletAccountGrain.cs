@@ -123,6 +123,9 @@ internal sealed partial class WalletAccountGrain(
             ? Task.CompletedTask
             : WakeAsync(null, cancellationToken);
 
+    public Task<ImmutableArray<Payment>> ListWaitingAsync(long storedVersion, CancellationToken cancellationToken) =>
+        Task.FromResult(_account?.State is { } state && state.HasVersion(storedVersion) ? state.ListWaiting() : []);
+
     private Task<Answer<Nothing>> TryAsync(Func<ActiveAccount, Task<Refusal?>> work, CancellationToken cancellationToken) =>
         RunAsync<Nothing>(async account => await work(account) is { } refusal ? refusal : Nothing.Value, cancellationToken);
 

@@ -66,6 +66,13 @@ internal sealed partial class AccountState(IWalletStore store, WalletAccount acc
 
     public Payment? FindInFlightPayment(string id) => _underWay.ById.GetValueOrDefault(id);
 
+    /// <summary>This account's part of <see cref="IWalletStore.ListWaitingAsync"/>.</summary>
+    public ImmutableArray<Payment> ListWaiting()
+    {
+        var byInclusion = _underWay.ById.Values.ToLookup(payment => payment.State == PaymentState.Included);
+        return [.. byInclusion[false], .. byInclusion[true].OrderBy(payment => payment.Number).Take(1)];
+    }
+
     /// <summary>A payment together with the batch payouts that share its transaction.</summary>
     public IEnumerable<Payment> PaymentsSharingTransaction(Payment payment) =>
         payment.Batch?.Carrier is null ? [payment] : _underWay.ById.Values.Where(payout => payout.Batch == payment.Batch);

@@ -73,8 +73,11 @@ public interface IWalletStore
     /// <summary>Counts all accounts' payments that have not ended, by state.</summary>
     Task<IReadOnlyDictionary<PaymentState, long>> CountUnderWayAsync(CancellationToken cancellationToken);
 
-    /// <summary>All accounts' payments that have not ended. Of those that only wait for finality, just each account's first.</summary>
-    Task<IReadOnlyList<Payment>> ListWaitingAsync(CancellationToken cancellationToken);
+    /// <summary>The payments that have not ended. Of those that only wait for finality, just each account's first.</summary>
+    Task<IReadOnlyList<Payment>> ListWaitingAsync(IEnumerable<string> exceptAccounts, CancellationToken cancellationToken);
+
+    /// <summary>The accounts that have at least so many payments which have not ended and are in no block.</summary>
+    Task<IReadOnlyList<WalletAccount>> ListBackloggedAsync(int payments, CancellationToken cancellationToken);
 
     /// <summary>An account's payments that have not ended.</summary>
     Task<IReadOnlyList<Payment>> ListUnderWayAsync(string account, CancellationToken cancellationToken);
