@@ -165,10 +165,10 @@ public sealed class DeferredNonceTests : PayingDeskTests
     }
 
     [Theory, InlineData(false), InlineData(true)]
-    public async Task One_holder_that_states_a_full_total_holds_no_payment_up(bool claimsThatAllSign)
+    public async Task One_holder_that_states_a_full_total_holds_up_no_payment_that_others_keep(bool claimsThatAllSign)
     {
         await OpenPayingDeskAsync("evm+quorum-total+slow-polls");
-        var liar = Desk.Estate.Enclaves[0];
+        var liar = Desk.Estate.Enclaves[2];
         liar.ForgeCount = answer => CountForger.Fill(liar, answer, signers: claimsThatAllSign ? (byte)Desk.Setup.Holders : null);
 
         await ApproveAsync(await AskAsync("large"));

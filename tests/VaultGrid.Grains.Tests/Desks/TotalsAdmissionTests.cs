@@ -1,3 +1,4 @@
+using VaultGrid.Model.Rules;
 using VaultGrid.Simulation;
 using static VaultGrid.Client.PaymentStates;
 
@@ -256,6 +257,46 @@ public sealed class TotalsAdmissionTests : PayingDeskTests
         await World.SleepAsync(120);
 
         await AssertWaitsAsideAsync(asked);
+    }
+
+    [Fact]
+    public async Task Approved_payment_gets_no_nonce_for_room_that_its_keeper_has_lost_in_a_crash()
+    {
+        await OpenPayingDeskAsync("evm+ecdsa+quorum-total+slow-polls");
+        await PayByQuorumAsync("most", "8.5");
+        await PayByQuorumAsync("tiny", "0.01");
+        Desk.Estate.Troubles[Part.Grid].IsSet = true;
+
+        // After a crash a holder counts all that it had set aside.
+        Desk.Estate.Enclaves[0].Kill();
+        Desk.Estate.Enclaves[0].Start();
+        await World.SleepAsync(90);
+
+        await AssertWaitsAsideAsync(await AskAsync("short", "0.7"));
+    }
+
+    [Fact]
+    public async Task Approved_payment_gets_no_nonce_if_one_total_needs_pooling_and_another_cannot_be_pooled()
+    {
+        await OpenPayingDeskAsync("evm+ecdsa+quorum-total+slow-polls");
+        await Scene.Key.ChangePolicyAsync(Desk.Estate.Home, WithWeeklyFeeTotal);
+        await RestoreAfterPaymentAsync(Desk.Estate.Enclaves[2]);
+        Desk.Estate.Troubles[Part.Grid].IsSet = true;
+
+        // The restored holder answers for the last day again, but not for the week.
+        Scene.Leap(TimeSpan.FromHours(26));
+        await World.SleepAsync(120);
+
+        await AssertWaitsAsideAsync(await AskAsync("large", "7"));
+        Assert.Contains("is new or was restored", (await GetAsync("large")).Detail, StringComparison.Ordinal);
+
+        KeyPolicy WithWeeklyFeeTotal(KeyPolicy policy)
+        {
+            var permits = Desk.Permits()
+                .Select(permit => permit.Replace(" in 1d", " in 1d fee-total 1 ETH in 7d", StringComparison.Ordinal));
+            var rules = PolicyRules.Create(permits.Select(permit => PolicyRule.Understand(permit).Value), policy.Rules!.Tokens, [], []);
+            return policy with { Rules = rules.Value };
+        }
     }
 
     [Fact]

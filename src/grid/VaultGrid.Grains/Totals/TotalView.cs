@@ -91,6 +91,8 @@ internal sealed class TotalView
 
     private ImmutableArray<NodeId> Keepers { get; init; } = [];
 
+    private bool MustPool { get; init; }
+
     /// <summary>The totals of these rules that any holder has stated.</summary>
     public static IEnumerable<TotalView> Of(Hash256 key, PolicyRules rules, StatedCounts stated) =>
         from limit in RuleLimits.Of(rules)
@@ -99,14 +101,17 @@ internal sealed class TotalView
         select new TotalView(name, limit, rules, stated);
 
     /// <summary>
-    /// The total for a payment that only these nodes may sign. It differs only while a holder is blind, or one besides them is silent:
-    /// otherwise a single keeper that states too much would hold the payment up.
+    /// The total for a payment that only these nodes may sign, unless one has stated no count. A keeper that states too much holds the
+    /// payment up, as it could by not signing.
     /// </summary>
-    public TotalView KeptBy(ImmutableArray<NodeId> keepers)
-    {
-        var differs = Silent is [] ? Blind.Any() : !keepers.Intersect(Silent).Any();
-        return differs ? new(Name, Limit, Rules, _stated) { Keepers = keepers } : this;
-    }
+    public TotalView KeptBy(ImmutableArray<NodeId> keepers) =>
+        keepers.Intersect(Silent).Any() ? this : new(Name, Limit, Rules, _stated) { Keepers = keepers };
+
+    /// <summary>The total for a payment that <see cref="NeedsPooling"/> under any total, since holders pool under all or none.</summary>
+    public TotalView OnlyPooled() => new(Name, Limit, Rules, _stated) { Keepers = Keepers, MustPool = true };
+
+    /// <summary>True for an amount that fits now, but only if holders pool.</summary>
+    public bool NeedsPooling(UInt256 amount) => amount > RoomAlone(Now) && amount <= PooledRoom(Now);
 
     public UInt256 SpentAt(DateTimeOffset time) =>
         IsDealt
@@ -116,13 +121,8 @@ internal sealed class TotalView
     /// <summary>The most that one signature could take, if the same holders answer and nothing else is paid.</summary>
     public UInt256 AvailableAt(DateTimeOffset time)
     {
-        var rooms = IsDealt
-            ? _counts.GroupBy(one => one.Node.Cluster, (_, nodes) => nodes.Max(one => one.Count.RoomAlone(time)))
-            : _counts.Where(one => MaySign(one.Node)).Select(one => one.Count.RoomAlone(time));
-        var alone = rooms.OrderDescending().ElementAtOrDefault(Signers - 1);
-        var admitting = _settled.Counts.Where((count, holder) => MaySign(_counts[holder].Node) && count.Admits(time));
-        var canPool = CanPool && admitting.Count() >= Signers;
-        return canPool && _settled.Room(time) is { } pooled && pooled > alone ? pooled : alone;
+        var (alone, pooled) = (RoomAlone(time), PooledRoom(time));
+        return MustPool || pooled > alone ? pooled : alone;
     }
 
     /// <summary>When an amount that isn't available now will be; null for never.</summary>
@@ -139,6 +139,20 @@ internal sealed class TotalView
         }
 
         return low < Changes.Count ? Changes[low] : null;
+    }
+
+    private UInt256 RoomAlone(DateTimeOffset time)
+    {
+        var rooms = IsDealt
+            ? _counts.GroupBy(one => one.Node.Cluster, (_, nodes) => nodes.Max(one => one.Count.RoomAlone(time)))
+            : _counts.Where(one => MaySign(one.Node)).Select(one => one.Count.RoomAlone(time));
+        return rooms.OrderDescending().ElementAtOrDefault(Signers - 1);
+    }
+
+    private UInt256 PooledRoom(DateTimeOffset time)
+    {
+        var admitting = _settled.Counts.Where((count, holder) => MaySign(_counts[holder].Node) && count.Admits(time));
+        return CanPool && admitting.Count() >= Signers ? _settled.Room(time) ?? 0 : 0;
     }
 
     private bool MaySign(NodeId node) => Keepers.IsEmpty || Keepers.Contains(node);

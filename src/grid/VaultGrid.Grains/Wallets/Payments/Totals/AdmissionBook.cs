@@ -102,16 +102,11 @@ internal sealed class AdmissionBook(TimeProvider time)
     public TotalsVerdict Decide(TotalsClaim claim)
     {
         TotalsVerdict? doubt = null;
-        foreach (var (name, whole) in Key?.PolicyHash == claim.Policy ? claim.Uses : [])
+        foreach (var (total, whole) in TotalsOf(claim))
         {
-            if (!_counts.TryGetValue(name, out var total))
-                continue;
-
-            // The room of other holders is of no use to a payment that only its keepers may sign.
+            var name = total.View.Name;
             if (claim.NeedsFreshCounts && claim.Keepers.Intersect(total.View.Absent).Any())
                 return new(name, Refused.Of(KeeperIsAbsent));
-            if (!claim.Keepers.IsEmpty)
-                total = new Counted(total.View.KeptBy(claim.Keepers));
 
             var amount = whole.Minus(MayBeCounted(name, claim));
             var uncounted = Uncounted(name, claim);
@@ -143,6 +138,22 @@ internal sealed class AdmissionBook(TimeProvider time)
             return;
         foreach (var (total, amount) in open.Claim.Uses)
             _settled[total] = _settled.GetValueOrDefault(total).Plus(amount);
+    }
+
+    // The stated totals of a claim, with the room that its signers have. That of other holders than its keepers is of no use to it.
+    private List<(Counted Total, UInt256 Amount)> TotalsOf(TotalsClaim claim)
+    {
+        List<(Counted Total, UInt256 Amount)> totals =
+        [
+            .. from use in Key?.PolicyHash == claim.Policy ? claim.Uses : []
+            let total = _counts.GetValueOrDefault(use.Total)
+            where total is not null
+            select (claim.Keepers.IsEmpty ? total : new Counted(total.View.KeptBy(claim.Keepers)), use.Amount),
+        ];
+        var mustPool = totals.Count > 1 && totals.Exists(one => NeedsPooling(one.Total.View, one.Amount));
+        return mustPool ? totals.ConvertAll(one => (new Counted(one.Total.View.OnlyPooled()), one.Amount)) : totals;
+
+        bool NeedsPooling(TotalView view, UInt256 whole) => view.NeedsPooling(whole.Minus(MayBeCounted(view.Name, claim)));
     }
 
     // Holders may have counted this very own call, whose signature was then lost with its order. They charge a repetition only the rest.
