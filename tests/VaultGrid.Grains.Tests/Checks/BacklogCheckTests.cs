@@ -32,6 +32,7 @@ public sealed class BacklogCheckTests : PayingDeskTests
         var stored = await _calls.Store.ListWaitingAsync([], Cancellation);
         Assert.Equal(Backlog + 1, stored.Count);
         Assert.Equal(stored.Select(payment => payment.Id).Order(), _calls.LastAnswer.Select(payment => payment.Id).Order());
+        Assert.All(_calls.LastAnswer, payment => Assert.True(payment.Versions[0].Transaction.IsEmpty));
     }
 
     [Fact]
@@ -46,7 +47,7 @@ public sealed class BacklogCheckTests : PayingDeskTests
         _calls.Instead = () => World.SleepAsync(30);
         Assert.Equal(Finding, await FindingAsync());
 
-        _calls.Instead = () => throw new TimeoutException();
+        _calls.Instead = () => throw new OperationCanceledException();
         Assert.Equal(Finding, await FindingAsync());
 
         _calls.Instead = () => throw new TypeLoadException("as in a silo of 0.5.0");

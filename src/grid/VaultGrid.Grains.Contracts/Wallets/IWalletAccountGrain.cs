@@ -79,8 +79,8 @@ public interface IWalletAccountGrain : IGrainWithStringKey
     Task ResumeAsync(long storedVersion, CancellationToken cancellationToken);
 
     /// <summary>
-    /// Its payments that have not ended, from memory; of those that only wait for finality, just the first. Empty unless it has the version
-    /// that the caller found stored.
+    /// Its payments that have not ended, from memory and without bytes; of those that only wait for finality, just the first. Empty
+    /// unless it has the version that the caller found stored.
     /// </summary>
     [Alias("waiting")]
     Task<ImmutableArray<Payment>> ListWaitingAsync(long storedVersion, CancellationToken cancellationToken);

@@ -27,19 +27,12 @@ internal sealed class WaitingPayments(IWalletStore store, IGrainFactory grains, 
         return [.. fromMemory, .. fromDatabase];
     }
 
+    // No fault matters, since the database has the same payments. A silo of 0.5.0 doesn't even know the call.
     private async Task<ImmutableArray<Payment>> AskAsync(WalletAccount account)
     {
-        try
-        {
-            return await grains
-                .GetGrain<IWalletAccountGrain>(account.Name)
-                .ListWaitingAsync(account.Version, CancellationToken.None)
-                .WaitAsync(Patience, time);
-        }
-        catch (Exception fault) when (fault.MayPass() || fault is TypeLoadException)
-        {
-            // A silo of 0.5.0 can't load the call's type.
-            return [];
-        }
+        var grain = grains.GetGrain<IWalletAccountGrain>(account.Name);
+        var answer = grain.ListWaitingAsync(account.Version, CancellationToken.None).WaitAsync(Patience, time);
+        await ((Task)answer).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
+        return answer.IsCompletedSuccessfully ? await answer : [];
     }
 }

@@ -66,11 +66,12 @@ internal sealed partial class AccountState(IWalletStore store, WalletAccount acc
 
     public Payment? FindInFlightPayment(string id) => _underWay.ById.GetValueOrDefault(id);
 
-    /// <summary>This account's part of <see cref="IWalletStore.ListWaitingAsync"/>.</summary>
+    /// <summary>This account's part of <see cref="IWalletStore.ListWaitingAsync"/>, without the bytes that would overfill a message.</summary>
     public ImmutableArray<Payment> ListWaiting()
     {
         var byInclusion = _underWay.ById.Values.ToLookup(payment => payment.State == PaymentState.Included);
-        return [.. byInclusion[false], .. byInclusion[true].OrderBy(payment => payment.Number).Take(1)];
+        var waiting = byInclusion[false].Concat(byInclusion[true].OrderBy(payment => payment.Number).Take(1));
+        return [.. waiting.Select(payment => payment.WithoutBytes())];
     }
 
     /// <summary>A payment together with the batch payouts that share its transaction.</summary>
