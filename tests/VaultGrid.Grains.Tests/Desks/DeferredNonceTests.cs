@@ -164,17 +164,11 @@ public sealed class DeferredNonceTests : PayingDeskTests
         Assert.Null(fillers[4]);
     }
 
-    [Theory, InlineData(false), InlineData(true)]
-    public async Task One_holder_that_states_a_full_total_holds_up_no_payment_that_others_keep(bool claimsThatAllSign)
-    {
-        await OpenPayingDeskAsync("evm+quorum-total+slow-polls");
-        var liar = Desk.Estate.Enclaves[2];
-        liar.ForgeCount = answer => CountForger.Fill(liar, answer, signers: claimsThatAllSign ? (byte)Desk.Setup.Holders : null);
+    [Fact]
+    public Task Holder_that_states_a_full_total_holds_up_no_payment_that_others_keep() => AssertPaidBesideLiarAsync(liar: 2, signers: null);
 
-        await ApproveAsync(await AskAsync("large"));
-
-        await UntilAsync("large", Final);
-    }
+    [Fact]
+    public Task Holder_that_says_all_three_must_sign_holds_no_payment_up() => AssertPaidBesideLiarAsync(liar: 0, signers: 3);
 
     [Fact]
     public async Task Screened_account_fills_a_gap_that_opens_long_after_its_last_order()
@@ -193,6 +187,17 @@ public sealed class DeferredNonceTests : PayingDeskTests
     }
 
     private static decimal FeeOf(PaymentStatus payment) => Simulation.Asset.Parse(payment.Transactions.Single().MaxFee);
+
+    private async Task AssertPaidBesideLiarAsync(int liar, byte? signers)
+    {
+        await OpenPayingDeskAsync("evm+quorum-total+slow-polls");
+        var holder = Desk.Estate.Enclaves[liar];
+        holder.ForgeCount = answer => CountForger.Fill(holder, answer, signers);
+
+        await ApproveAsync(await AskAsync("large"));
+
+        await UntilAsync("large", Final);
+    }
 
     // A later own call is paid, and the payment still waits without a nonce.
     private async Task AssertOvertakenAsync(string id, ReasonKind reason)
