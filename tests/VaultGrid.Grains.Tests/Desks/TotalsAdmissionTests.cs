@@ -278,25 +278,35 @@ public sealed class TotalsAdmissionTests : PayingDeskTests
     [Fact]
     public async Task Approved_payment_gets_no_nonce_if_one_total_needs_pooling_and_another_cannot_be_pooled()
     {
-        await OpenPayingDeskAsync("evm+ecdsa+quorum-total+slow-polls");
-        await Scene.Key.ChangePolicyAsync(Desk.Estate.Home, WithWeeklyFeeTotal);
-        await RestoreAfterPaymentAsync(Desk.Estate.Enclaves[2]);
-        Desk.Estate.Troubles[Part.Grid].IsSet = true;
-
-        // The restored holder answers for the last day again, but not for the week.
-        Scene.Leap(TimeSpan.FromHours(26));
-        await World.SleepAsync(120);
+        await OpenDeskWhoseFeeTotalCannotBePooledAsync();
 
         await AssertWaitsAsideAsync(await AskAsync("large", "7"));
-        Assert.Contains("is new or was restored", (await GetAsync("large")).Detail, StringComparison.Ordinal);
 
-        KeyPolicy WithWeeklyFeeTotal(KeyPolicy policy)
-        {
-            var permits = Desk.Permits()
-                .Select(permit => permit.Replace(" in 1d", " in 1d fee-total 1 ETH in 7d", StringComparison.Ordinal));
-            var rules = PolicyRules.Create(permits.Select(permit => PolicyRule.Understand(permit).Value), policy.Rules!.Tokens, [], []);
-            return policy with { Rules = rules.Value };
-        }
+        Assert.Contains("is new or was restored", (await GetAsync("large")).Detail, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Payment_that_fits_alone_once_earlier_ones_are_pooled_is_paid_beside_a_total_that_cannot_be_pooled()
+    {
+        await OpenDeskWhoseFeeTotalCannotBePooledAsync();
+        await PayByQuorumAsync("first", "0.3");
+
+        await PayByQuorumAsync("second", "4.8");
+    }
+
+    [Fact]
+    public async Task Payment_that_cannot_be_pooled_is_told_when_it_fits_alone()
+    {
+        await OpenDeskWhoseFeeTotalCannotBePooledAsync();
+        await PayByQuorumAsync("first", "4");
+        Scene.Leap(TimeSpan.FromHours(23.5));
+        await World.SleepAsync(120);
+
+        await AssertWaitsAsideAsync(await AskAsync("second", "4"));
+
+        Assert.Equal(ReasonKind.TotalExhausted, (await GetAsync("second")).Reason?.Kind);
+        Scene.Leap(TimeSpan.FromMinutes(50));
+        await UntilAsync("second", Final);
     }
 
     [Fact]
@@ -407,6 +417,25 @@ public sealed class TotalsAdmissionTests : PayingDeskTests
         await PayByQuorumAsync("forgotten", "1");
         await Scene.Mishaps.RestoreNodeAsync(holder);
         await World.SleepAsync(60);
+    }
+
+    // A restored holder answers for the last day again, but not for the week.
+    private async Task OpenDeskWhoseFeeTotalCannotBePooledAsync()
+    {
+        await OpenPayingDeskAsync("evm+ecdsa+quorum-total+slow-polls");
+        await Scene.Key.ChangePolicyAsync(Desk.Estate.Home, WithWeeklyFeeTotal);
+        await RestoreAfterPaymentAsync(Desk.Estate.Enclaves[2]);
+        Desk.Estate.Troubles[Part.Grid].IsSet = true;
+        Scene.Leap(TimeSpan.FromHours(26));
+        await World.SleepAsync(120);
+
+        KeyPolicy WithWeeklyFeeTotal(KeyPolicy policy)
+        {
+            var permits = Desk.Permits()
+                .Select(permit => permit.Replace(" in 1d", " in 1d fee-total 1 ETH in 7d", StringComparison.Ordinal));
+            var rules = PolicyRules.Create(permits.Select(permit => PolicyRule.Understand(permit).Value), policy.Rules!.Tokens, [], []);
+            return policy with { Rules = rules.Value };
+        }
     }
 
     // A nonce that the keepers refuse to sign would stop every later payment of the account.

@@ -8,6 +8,8 @@ namespace VaultGrid.Grains.Totals;
 /// <summary>What the holders' statements say of one total, now and as payments leave its period. Pure.</summary>
 internal sealed class TotalView
 {
+    private static readonly DateTimeOffset Never = DateTimeOffset.MaxValue;
+
     private readonly StatedCounts _stated;
     private readonly List<(NodeId Node, TotalCount Count)> _counts;
     private readonly JointCount _settled;
@@ -79,7 +81,8 @@ internal sealed class TotalView
         field ??= [
             .. _counts
                 .SelectMany(one => one.Count.Tally.Falls.Concat([one.Count.BlindUntil.AddSeconds(1), one.Count.NewUntil.AddSeconds(1)]))
-                .Where(time => time > Now)
+                .Append(MustPoolUntil)
+                .Where(time => time > Now && time != Never)
                 .Distinct()
                 .Order(),
         ];
@@ -91,7 +94,9 @@ internal sealed class TotalView
 
     private ImmutableArray<NodeId> Keepers { get; init; } = [];
 
-    private bool MustPool { get; init; }
+    private DateTimeOffset MustPoolUntil { get; init; }
+
+    private IEnumerable<TotalCount> SettledOfSigners => _settled.Counts.Where((_, holder) => MaySign(_counts[holder].Node));
 
     /// <summary>The totals of these rules that any holder has stated.</summary>
     public static IEnumerable<TotalView> Of(Hash256 key, PolicyRules rules, StatedCounts stated) =>
@@ -107,11 +112,15 @@ internal sealed class TotalView
     public TotalView KeptBy(ImmutableArray<NodeId> keepers) =>
         keepers.Intersect(Silent).Any() ? this : new(Name, Limit, Rules, _stated) { Keepers = keepers };
 
-    /// <summary>The total for a payment that <see cref="NeedsPooling"/> under any total, since holders pool under all or none.</summary>
-    public TotalView OnlyPooled() => new(Name, Limit, Rules, _stated) { Keepers = Keepers, MustPool = true };
+    /// <summary>The total for a payment that needs pooling under any total until then. Holders pool under all of them or none.</summary>
+    public TotalView OnlyPooledUntil(DateTimeOffset time) => new(Name, Limit, Rules, _stated) { Keepers = Keepers, MustPoolUntil = time };
 
-    /// <summary>True for an amount that fits now, but only if holders pool.</summary>
-    public bool NeedsPooling(UInt256 amount) => amount > RoomAlone(Now) && amount <= PooledRoom(Now);
+    /// <summary>
+    /// Until when an amount fits only if it is pooled itself; now if it doesn't need that, or doesn't fit. Holders pool earlier payments
+    /// in any case.
+    /// </summary>
+    public DateTimeOffset NeedsPoolingUntil(UInt256 amount) =>
+        amount > PooledRoom(Now) || FitsAlone(amount, Now) ? Now : Changes.FirstOrDefault(time => FitsAlone(amount, time), Never);
 
     public UInt256 SpentAt(DateTimeOffset time) =>
         IsDealt
@@ -122,7 +131,7 @@ internal sealed class TotalView
     public UInt256 AvailableAt(DateTimeOffset time)
     {
         var (alone, pooled) = (RoomAlone(time), PooledRoom(time));
-        return MustPool || pooled > alone ? pooled : alone;
+        return time < MustPoolUntil || pooled > alone ? pooled : alone;
     }
 
     /// <summary>When an amount that isn't available now will be; null for never.</summary>
@@ -149,11 +158,11 @@ internal sealed class TotalView
         return rooms.OrderDescending().ElementAtOrDefault(Signers - 1);
     }
 
-    private UInt256 PooledRoom(DateTimeOffset time)
-    {
-        var admitting = _settled.Counts.Where((count, holder) => MaySign(_counts[holder].Node) && count.Admits(time));
-        return CanPool && admitting.Count() >= Signers ? _settled.Room(time) ?? 0 : 0;
-    }
+    private UInt256 PooledRoom(DateTimeOffset time) =>
+        CanPool && SettledOfSigners.Count(count => count.Admits(time)) >= Signers ? _settled.Room(time) ?? 0 : 0;
+
+    private bool FitsAlone(UInt256 amount, DateTimeOffset time) =>
+        SettledOfSigners.Count(count => count.RoomAlone(time) >= amount) >= Signers;
 
     private bool MaySign(NodeId node) => Keepers.IsEmpty || Keepers.Contains(node);
 }

@@ -102,13 +102,12 @@ internal sealed class AdmissionBook(TimeProvider time)
     public TotalsVerdict Decide(TotalsClaim claim)
     {
         TotalsVerdict? doubt = null;
-        foreach (var (total, whole) in TotalsOf(claim))
+        foreach (var (total, whole, amount) in NeedsOf(claim))
         {
             var name = total.View.Name;
             if (claim.NeedsFreshCounts && claim.Keepers.Intersect(total.View.Absent).Any())
                 return new(name, Refused.Of(KeeperIsAbsent));
 
-            var amount = whole.Minus(MayBeCounted(name, claim));
             var uncounted = Uncounted(name, claim);
             if (amount.Plus(uncounted) <= total.Available)
                 continue;
@@ -141,19 +140,22 @@ internal sealed class AdmissionBook(TimeProvider time)
     }
 
     // The stated totals of a claim, with the room that its signers have. That of other holders than its keepers is of no use to it.
-    private List<(Counted Total, UInt256 Amount)> TotalsOf(TotalsClaim claim)
+    private List<Need> NeedsOf(TotalsClaim claim)
     {
-        List<(Counted Total, UInt256 Amount)> totals =
+        List<Need> needs =
         [
             .. from use in Key?.PolicyHash == claim.Policy ? claim.Uses : []
             let total = _counts.GetValueOrDefault(use.Total)
             where total is not null
-            select (claim.Keepers.IsEmpty ? total : new Counted(total.View.KeptBy(claim.Keepers)), use.Amount),
+            let kept = claim.Keepers.IsEmpty ? total : new Counted(total.View.KeptBy(claim.Keepers))
+            select new Need(kept, use.Amount, use.Amount.Minus(MayBeCounted(use.Total, claim))),
         ];
-        var mustPool = totals.Count > 1 && totals.Exists(one => NeedsPooling(one.Total.View, one.Amount));
-        return mustPool ? totals.ConvertAll(one => (new Counted(one.Total.View.OnlyPooled()), one.Amount)) : totals;
-
-        bool NeedsPooling(TotalView view, UInt256 whole) => view.NeedsPooling(whole.Minus(MayBeCounted(view.Name, claim)));
+        if (needs.Count < 2)
+            return needs;
+        var until = needs.Max(need => need.Total.View.NeedsPoolingUntil(need.Amount));
+        return until > needs[0].Total.View.Now
+            ? needs.ConvertAll(need => need with { Total = new Counted(need.Total.View.OnlyPooledUntil(until)) })
+            : needs;
     }
 
     // Holders may have counted this very own call, whose signature was then lost with its order. They charge a repetition only the rest.
@@ -209,6 +211,9 @@ internal sealed class AdmissionBook(TimeProvider time)
             select use.Amount;
         return open.Total().Plus(_settled.GetValueOrDefault(total));
     }
+
+    // A claim's use of a total: the whole, and the amount of it that holders surely haven't counted.
+    private sealed record Need(Counted Total, UInt256 Whole, UInt256 Amount);
 
     // A view computes each figure anew.
     private sealed record Counted(TotalView View)
