@@ -66,7 +66,7 @@ internal sealed partial class AccountState(IWalletStore store, WalletAccount acc
 
     public Payment? FindInFlightPayment(string id) => _underWay.ById.GetValueOrDefault(id);
 
-    /// <summary>This account's part of <see cref="IWalletStore.ListWaitingAsync"/>, without the bytes that would overfill a message.</summary>
+    /// <summary>This account's part of <see cref="IWalletStore.ListWaitingAsync"/>, without bytes: those may overfill a message.</summary>
     public ImmutableArray<Payment> ListWaiting()
     {
         var byInclusion = _underWay.ById.Values.ToLookup(payment => payment.State == PaymentState.Included);
