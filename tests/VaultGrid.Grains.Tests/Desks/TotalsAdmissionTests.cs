@@ -276,6 +276,28 @@ public sealed class TotalsAdmissionTests : PayingDeskTests
     }
 
     [Fact]
+    public async Task Keepers_pay_by_their_own_room_beside_a_crashed_holder_once_their_earlier_payments_are_pooled()
+    {
+        await OpenPayingDeskAsync("evm+ecdsa+four-holders+quorum-total+slow-polls");
+        await PayByQuorumAsync("most", "8");
+        await PayByQuorumAsync("tiny", "0.01");
+        Desk.Estate.Troubles[Part.Grid].IsSet = true;
+        Desk.Estate.Enclaves[0].Kill();
+        await World.SleepAsync(30);
+        var keptByOthers = new List<PaymentStatus>();
+        for (var at = 0; at < 4; at++)
+            keptByOthers.Add(await AskAsync($"small-{at}", "0.2"));
+        Desk.Estate.Enclaves[0].Start();
+        await World.SleepAsync(90);
+
+        foreach (var payment in keptByOthers)
+        {
+            await ApproveAsync(payment);
+            await UntilAsync(payment.Id, Final);
+        }
+    }
+
+    [Fact]
     public async Task Approved_payment_gets_no_nonce_if_one_total_needs_pooling_and_another_cannot_be_pooled()
     {
         await OpenDeskWhoseFeeTotalCannotBePooledAsync();

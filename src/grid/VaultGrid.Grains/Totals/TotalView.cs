@@ -115,12 +115,9 @@ internal sealed class TotalView
     /// <summary>The total for a payment that needs pooling under any total until then. Holders pool under all of them or none.</summary>
     public TotalView OnlyPooledUntil(DateTimeOffset time) => new(Name, Limit, Rules, _stated) { Keepers = Keepers, MustPoolUntil = time };
 
-    /// <summary>
-    /// Until when an amount fits only if it is pooled itself; now if it doesn't need that, or doesn't fit. Holders pool earlier payments
-    /// in any case.
-    /// </summary>
+    /// <summary>Until when an amount fits only if it is pooled; now if it doesn't need that, or doesn't fit.</summary>
     public DateTimeOffset NeedsPoolingUntil(UInt256 amount) =>
-        amount > PooledRoom(Now) || FitsAlone(amount, Now) ? Now : Changes.FirstOrDefault(time => FitsAlone(amount, time), Never);
+        amount <= RoomAlone(Now) || amount > PooledRoom(Now) ? Now : Changes.FirstOrDefault(time => amount <= RoomAlone(time), Never);
 
     public UInt256 SpentAt(DateTimeOffset time) =>
         IsDealt
@@ -150,19 +147,21 @@ internal sealed class TotalView
         return low < Changes.Count ? Changes[low] : null;
     }
 
+    // Holders that lack room pool their earlier payments, also where they can't pool this one.
     private UInt256 RoomAlone(DateTimeOffset time)
     {
-        var rooms = IsDealt
-            ? _counts.GroupBy(one => one.Node.Cluster, (_, nodes) => nodes.Max(one => one.Count.RoomAlone(time)))
-            : _counts.Where(one => MaySign(one.Node)).Select(one => one.Count.RoomAlone(time));
-        return rooms.OrderDescending().ElementAtOrDefault(Signers - 1);
+        if (IsDealt)
+            return RoomOfSigners(_counts.GroupBy(one => one.Node.Cluster, (_, nodes) => nodes.Max(one => one.Count.RoomAlone(time))));
+        var stated = RoomOfSigners(_counts.Where(one => MaySign(one.Node)).Select(one => one.Count.RoomAlone(time)));
+        var canSettle = CanPool && _settled.Room(Now) is not null;
+        var settled = canSettle ? RoomOfSigners(SettledOfSigners.Select(count => count.RoomAlone(time))) : 0;
+        return settled > stated ? settled : stated;
     }
+
+    private UInt256 RoomOfSigners(IEnumerable<UInt256> rooms) => rooms.OrderDescending().ElementAtOrDefault(Signers - 1);
 
     private UInt256 PooledRoom(DateTimeOffset time) =>
         CanPool && SettledOfSigners.Count(count => count.Admits(time)) >= Signers ? _settled.Room(time) ?? 0 : 0;
-
-    private bool FitsAlone(UInt256 amount, DateTimeOffset time) =>
-        SettledOfSigners.Count(count => count.RoomAlone(time) >= amount) >= Signers;
 
     private bool MaySign(NodeId node) => Keepers.IsEmpty || Keepers.Contains(node);
 }
