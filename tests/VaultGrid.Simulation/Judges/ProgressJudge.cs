@@ -48,13 +48,15 @@ internal sealed partial class ProgressJudge(Business business)
         var probes = business.Desk.PayingAccounts.Select(business.Orders.Small).ToList();
         probes.ForEach(business.Withdrawals.Follow);
         var (began, lastMove) = (World.Now, World.Now);
+        var gaps = new GapTime(World, business.Desk.Setup);
         while (Open.Any(IsDue) && World.Now - lastMove < Standstill)
         {
             await World.SleepAsync(2);
             if (Open.FirstOrDefault(one => IsDue(one) && BlockerOf(one) is null) is not { } free)
                 continue;
             lastMove = World.Now;
-            if (World.Now - began > Bound)
+            gaps.Observe(free.Awaits);
+            if (World.Now - began > Bound + gaps.Added)
                 Blame(free, Promise.DuePaymentsEnd, $"after {Bound.Minutes} minutes, {free.Id} is {free.Awaits}");
         }
 

@@ -3,34 +3,24 @@ namespace VaultGrid.Simulation;
 /// <summary>The last phase. Fees fall and the operator does what the manual says. All must then be well within 15 minutes.</summary>
 internal sealed class Repair(Scene scene, Task work)
 {
-    // Each gap that is filled after a delay adds a minute.
-    private const int MostGaps = 45;
-
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(15);
 
     private (Promise Promise, string Why) _awaited;
 
     private World World => scene.World;
 
-    // A desk with the quorum's total has a permit to itself, without a delay.
-    private bool AreFillersDelayed => scene.Estate.Setup.Has(Feature.Delay) && !scene.Estate.Setup.Has(Feature.QuorumTotal);
-
     public async Task DemandAsync()
     {
         foreach (var chain in scene.Business?.Desk.Chains ?? [])
             chain.FeeLevel = 1;
         var demands = scene.Estate.Troubles[Part.Grid].DuringAsync(DemandAllAsync);
+        var gaps = new GapTime(World, scene.Estate.Setup);
 
         // By minutes, since a leap of the clock would end one long timer.
-        for (var (minutes, gaps) = (0, 0); minutes < Patience.TotalMinutes + gaps && !demands.IsCompleted; minutes++)
+        for (var minutes = 0; minutes < (Patience + gaps.Added).TotalMinutes && !demands.IsCompleted; minutes++)
         {
-            var gap = ProgressJudge.FillerNonceIn(_awaited.Why);
             await Task.WhenAny(demands, World.SleepAsync(60));
-            if (AreFillersDelayed && gaps < MostGaps && ProgressJudge.FillerNonceIn(_awaited.Why) > gap)
-            {
-                World.Allow(Allowance.GapsInTurn);
-                gaps++;
-            }
+            gaps.Observe(_awaited.Why);
         }
 
         if (demands.IsCompleted)
