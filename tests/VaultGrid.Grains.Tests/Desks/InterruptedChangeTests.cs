@@ -65,12 +65,33 @@ public sealed class InterruptedChangeTests : PayingDeskTests
         holders[0].Start();
         await Key.Queue.ApproveAsync(change);
         await World.SleepAsync(10);
-        Assert.Equal("phase.refused", (await StatusAsync()).Refusal?.Code);
+        Assert.Equal("phase.refused", (await StatusAsync(change.Id)).Refusal?.Code);
 
         holders[1..].ForEach(holder => holder.Start());
         await World.SleepAsync(130);
-        Assert.Equal("done", (await StatusAsync()).State);
-
-        Task<RequestStatus> StatusAsync() => site.Grid.GetRequestAsync(change.Id, Cancellation).OrSetback();
+        Assert.Equal("done", (await StatusAsync(change.Id)).State);
     }
+
+    [Fact]
+    public async Task Approved_change_takes_effect_once_the_lost_key_is_restored()
+    {
+        await OpenPayingDeskAsync("evm+slow-polls");
+        var (inForce, nodes) = await Key.DescribeAsync(Desk.Estate.Home);
+        var change = await Key.Queue.FileAsync(inForce, PolicyChanges.NextPrice(Scene, inForce), nodes);
+        Desk.Estate.Troubles[Part.Grid].IsSet = true;
+
+        // The operator first replaces the machines, and can restore the key only when they serve.
+        Scene.Mishaps.LoseNodes(World.Dice.For("site"), Desk.Estate.Enclaves.Count);
+        Assert.NotNull(await Scene.AttendAsync().WhyNot());
+        await World.SleepAsync(60);
+        await Key.Queue.ApproveAsync(change);
+        await World.SleepAsync(10);
+        Assert.Equal("key.unknown", (await StatusAsync(change.Id)).Refusal?.Code);
+
+        await InsistAsync("the key is restored", Scene.AttendAsync);
+        await World.SleepAsync(130);
+        Assert.Equal("done", (await StatusAsync(change.Id)).State);
+    }
+
+    private Task<RequestStatus> StatusAsync(RequestId id) => Desk.Estate.Home.Grid.GetRequestAsync(id, Cancellation).OrSetback();
 }

@@ -75,9 +75,11 @@ internal sealed partial class ApprovalRequestGrain : IRemindable
         }
     }
 
-    // A screener may answer, and rights come back.
+    // A screener may answer, rights come back, and a restore brings a key back.
     private static bool MayPassWithSameApprovals(Refusal refusal) =>
-        RequestDecisions.IsTemporary(refusal) || refusal.Hold == SigningHold.Blocked || refusal.Code == RefusalCode.CallerRefused;
+        RequestDecisions.IsTemporary(refusal)
+        || refusal.Hold == SigningHold.Blocked
+        || refusal.Code is RefusalCode.CallerRefused or RefusalCode.KeyUnknown;
 
     [LoggerMessage(EventId = 4640, Level = LogLevel.Warning, Message = "Request {Request} could not be executed; it will be tried again")]
     private static partial void LogNotExecuted(ILogger logger, Exception exception, RequestId request);
