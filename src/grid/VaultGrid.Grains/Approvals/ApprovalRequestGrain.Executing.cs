@@ -54,15 +54,16 @@ internal sealed partial class ApprovalRequestGrain : IRemindable
         try
         {
             ImmutableArray<Hash256> approvers = [];
+            string? action = null;
             var answer = await HandleAsync(
                 stored =>
                 {
-                    approvers = CertificatesOf(stored);
+                    (approvers, action) = (CertificatesOf(stored), stored.Report?.Action);
                     return handling.ExecuteIfApprovedAsync(stored, rights, cancellationToken);
                 },
                 cancellationToken
             );
-            _tried = answer.Refusal?.ToRefusal() is { } refusal && MayPassWithSameApprovals(refusal) ? [] : approvers;
+            _tried = answer.Refusal?.ToRefusal() is { } refusal && MayPassWithSameApprovals(refusal, action) ? [] : approvers;
         }
         catch (Exception exception) when (exception.MayPass())
         {
@@ -75,11 +76,12 @@ internal sealed partial class ApprovalRequestGrain : IRemindable
         }
     }
 
-    // A screener may answer, rights come back, and a restore brings a key back.
-    private static bool MayPassWithSameApprovals(Refusal refusal) =>
+    // A screener may answer, and rights come back. So may a lost key, but a restore that was told of a deletion must not try again.
+    private static bool MayPassWithSameApprovals(Refusal refusal, string? action) =>
         RequestDecisions.IsTemporary(refusal)
         || refusal.Hold == SigningHold.Blocked
-        || refusal.Code is RefusalCode.CallerRefused or RefusalCode.KeyUnknown;
+        || refusal.Code == RefusalCode.CallerRefused
+        || (refusal.Code == RefusalCode.KeyUnknown && action == "change-policy");
 
     [LoggerMessage(EventId = 4640, Level = LogLevel.Warning, Message = "Request {Request} could not be executed; it will be tried again")]
     private static partial void LogNotExecuted(ILogger logger, Exception exception, RequestId request);
