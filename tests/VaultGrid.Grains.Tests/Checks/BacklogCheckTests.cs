@@ -71,7 +71,7 @@ public sealed class BacklogCheckTests : PayingDeskTests
     private async Task OpenBackloggedDeskAsync()
     {
         await OpenPayingDeskAsync("evm+slow-polls");
-        Desk.Estate.Home.Configure += services => services.AddSingleton(_calls.Attach);
+        Desk.Estate.Home.Configure += services => services.AddSingleton<IOutgoingGrainCallFilter>(_calls.Attach);
         await Desk.Estate.Home.RestartAsync();
         await World.SleepAsync(60);
         for (var at = 0; at < Backlog; at++)
@@ -96,7 +96,7 @@ public sealed class BacklogCheckTests : PayingDeskTests
 
         public ImmutableArray<Payment> LastAnswer { get; private set; } = [];
 
-        public IOutgoingGrainCallFilter Attach(IServiceProvider silo)
+        public WaitingCalls Attach(IServiceProvider silo)
         {
             _silo = silo;
             return this;
