@@ -338,6 +338,5 @@ internal sealed class WalletStore(ISqlTables tables, IGrainStorageSerializer ser
     private async Task<IReadOnlyList<T>> AllAsync<T>(SqlStatement query, CancellationToken cancellationToken) =>
         await tables.ListAsync(query, RecordOf<T>, cancellationToken);
 
-    private T RecordOf<T>(DbDataReader row) =>
-        serializer.Deserialize<T>(new BinaryData(row.GetBlob(0))) ?? throw new InvalidOperationException("A row of the wallet is empty.");
+    private T RecordOf<T>(DbDataReader row) => DepositRows.RecordOf<T>(row, serializer);
 }
