@@ -21,6 +21,17 @@ internal sealed class TotalView
         _settled = new JointCount([.. _counts.Select(one => one.Count)], Signers, Now).Settled();
     }
 
+    // Settling is the costly part, and is the same for every payment.
+    private TotalView(TotalView whole) =>
+        (Name, Limit, Rules, _stated, _counts, _settled) = (
+            whole.Name,
+            whole.Limit,
+            whole.Rules,
+            whole._stated,
+            whole._counts,
+            whole._settled
+        );
+
     public Hash256 Name { get; }
 
     public RuleLimit Limit { get; }
@@ -109,11 +120,10 @@ internal sealed class TotalView
     /// The total for a payment that only these nodes may sign, unless one has stated no count. A keeper that states too much holds the
     /// payment up, as it could by not signing.
     /// </summary>
-    public TotalView KeptBy(ImmutableArray<NodeId> keepers) =>
-        keepers.Intersect(Silent).Any() ? this : new(Name, Limit, Rules, _stated) { Keepers = keepers };
+    public TotalView KeptBy(ImmutableArray<NodeId> keepers) => keepers.Intersect(Silent).Any() ? this : new(this) { Keepers = keepers };
 
     /// <summary>The total for a payment that needs pooling under any total until then. Holders pool under all of them or none.</summary>
-    public TotalView OnlyPooledUntil(DateTimeOffset time) => new(Name, Limit, Rules, _stated) { Keepers = Keepers, MustPoolUntil = time };
+    public TotalView OnlyPooledUntil(DateTimeOffset time) => new(this) { Keepers = Keepers, MustPoolUntil = time };
 
     /// <summary>Until when an amount fits only if it is pooled; now if it doesn't need that, or doesn't fit.</summary>
     public DateTimeOffset NeedsPoolingUntil(UInt256 amount) =>
