@@ -171,6 +171,18 @@ public sealed class DeferredNonceTests : PayingDeskTests
     public Task Holder_that_says_all_three_must_sign_holds_no_payment_up() => AssertPaidBesideLiarAsync(liar: 0, signers: 3);
 
     [Fact]
+    public async Task Keeper_that_states_a_full_total_holds_up_only_its_own_payment()
+    {
+        await OpenPayingDeskAsync("evm+quorum-total+slow-polls");
+        var keeper = Desk.Estate.Enclaves[0];
+        keeper.ForgeCount = answer => CountForger.Fill(keeper, answer, signers: null);
+
+        await ApproveAsync(await AskAsync("large"));
+
+        await AssertOvertakenAsync("large", ReasonKind.TotalFreesTooLate);
+    }
+
+    [Fact]
     public async Task Screened_account_fills_a_gap_that_opens_long_after_its_last_order()
     {
         await OpenPayingDeskAsync("evm+screening+slow-polls");

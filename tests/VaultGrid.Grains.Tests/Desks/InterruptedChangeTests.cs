@@ -93,5 +93,26 @@ public sealed class InterruptedChangeTests : PayingDeskTests
         Assert.Equal("done", (await StatusAsync(change.Id)).State);
     }
 
+    [Fact]
+    public async Task Restore_that_was_told_of_a_deletion_does_not_run_by_itself_once_that_node_is_away()
+    {
+        await OpenPayingDeskAsync("evm+ecdsa+spare-node+slow-polls");
+        var (estate, nodes) = (Scene.Estate, Scene.Estate.Enclaves.ToList());
+        var backup = await SharedBackup.TakeAsync(estate, Key.Key);
+        var (restore, document) = await backup.WriteRestoreAsync(estate, known: null, [.. nodes.Skip(1).Select(node => node.Node)]);
+        var submission = new RequestSubmission(RequestDocument.Of(restore).Utf8, document.ToBytes()) { ExecuteWhenApproved = true };
+        await estate.Home.Grid.SubmitAsync(submission, Cancellation).OrSetback();
+        estate.Troubles[Part.Grid].IsSet = true;
+
+        FalseVeto.SayDeleted(nodes[0]);
+        await estate.Admins.ApproveAsync(estate.Home, restore.Id);
+        await World.SleepAsync(10);
+        nodes[0].Kill();
+        await World.SleepAsync(190);
+
+        var status = await StatusAsync(restore.Id);
+        Assert.Equal(("open", "key.unknown"), (status.State, status.Refusal?.Code));
+    }
+
     private Task<RequestStatus> StatusAsync(RequestId id) => Desk.Estate.Home.Grid.GetRequestAsync(id, Cancellation).OrSetback();
 }

@@ -9,7 +9,7 @@ internal static class FalseVeto
     {
         var node = dice.Of((await ToldKey.AskAsync(scene.Estate.Home, key.Key)).Nodes);
         var liar = scene.Estate.Enclaves.Single(enclave => enclave.Node == node);
-        liar.Intercept = (kind, answer) => kind == EnclaveCallKind.DescribeShare ? AsDeleted(answer) : answer;
+        SayDeleted(liar);
         var why = await key.RestoreAsync(dice).WhyNot();
         liar.Intercept = null;
         if (why?.Contains("deleted", StringComparison.Ordinal) is not true)
@@ -19,6 +19,9 @@ internal static class FalseVeto
             scene.World.Break(Promise.GridIsMended, $"the restore names no way round node {node}: {why}");
         scene.Mishaps.Lose(liar);
     }
+
+    public static void SayDeleted(SimulatedEnclave liar) =>
+        liar.Intercept = (kind, answer) => kind == EnclaveCallKind.DescribeShare ? AsDeleted(answer) : answer;
 
     private static ReadOnlyMemory<byte> AsDeleted(ReadOnlyMemory<byte> answer)
     {

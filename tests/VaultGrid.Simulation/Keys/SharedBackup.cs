@@ -29,6 +29,25 @@ internal sealed record SharedBackup(KeyVersion Version, KeyEvidence Evidence, IR
 
     public async Task RestoreAsync(Estate estate, Site site, ToldKey? known, IReadOnlyList<NodeId> holders)
     {
+        var (request, document) = await WriteRestoreAsync(estate, known, holders);
+        await estate.Admins.EnactAsync(site, request, document.ToBytes());
+        foreach (var (share, node) in document.Shares.Zip(request.Dealers))
+            estate.World.Trace.Tell($"node {node} has dealt share {Read(share.Backup).Share} of version {Version.Number} from the backup");
+        var restored = document.Evidence.ReadPolicies().Select(policy => policy.Hash()).ToHashSet();
+        if (estate.Judge.Order.PinnablePolicies.RemoveWhere(policy => !restored.Contains(policy)) > 0)
+        {
+            estate.World.Allow(Allowance.OlderPolicyRestored);
+            estate.PinResets++;
+        }
+    }
+
+    /// <summary>The request of a restore, and its document with the pieces that the administrators have opened.</summary>
+    public async Task<(RestoreSharedKeyRequest Request, SharedRestoreDocument Document)> WriteRestoreAsync(
+        Estate estate,
+        ToldKey? known,
+        IReadOnlyList<NodeId> holders
+    )
+    {
         var (admins, dealers, shares) = (estate.Admins, DealersAmong(estate, holders), new List<DealtBackup>());
         foreach (var (file, node) in dealers)
             shares.Add(new DealtBackup(file, await estate.SessionKeyAsync(node), []));
@@ -61,15 +80,7 @@ internal sealed record SharedBackup(KeyVersion Version, KeyEvidence Evidence, IR
         );
         admins.NoteOpenings(SharedRestore.Of(request, document.ToBytes()));
         estate.Judge.Approved(request);
-        await admins.EnactAsync(site, request, (document with { Shares = shares.ConvertAll(Opened) }).ToBytes());
-        foreach (var (file, node) in dealers)
-            estate.World.Trace.Tell($"node {node} has dealt share {Read(file).Share} of version {Version.Number} from the backup");
-        var restored = document.Evidence.ReadPolicies().Select(policy => policy.Hash()).ToHashSet();
-        if (estate.Judge.Order.PinnablePolicies.RemoveWhere(policy => !restored.Contains(policy)) > 0)
-        {
-            estate.World.Allow(Allowance.OlderPolicyRestored);
-            estate.PinResets++;
-        }
+        return (request, document with { Shares = shares.ConvertAll(Opened) });
 
         DealtBackup Opened(DealtBackup share)
         {
