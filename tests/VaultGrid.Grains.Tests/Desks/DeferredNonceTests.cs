@@ -173,11 +173,7 @@ public sealed class DeferredNonceTests : PayingDeskTests
     [Fact]
     public async Task Keeper_that_states_a_full_total_holds_up_only_its_own_payment()
     {
-        await OpenPayingDeskAsync("evm+quorum-total+slow-polls");
-        var keeper = Desk.Estate.Enclaves[0];
-        keeper.ForgeCount = answer => CountForger.Fill(keeper, answer, signers: null);
-
-        await ApproveAsync(await AskAsync("large"));
+        await ApproveBesideLiarAsync(liar: 0, signers: null);
 
         await AssertOvertakenAsync("large", ReasonKind.TotalFreesTooLate);
     }
@@ -202,13 +198,17 @@ public sealed class DeferredNonceTests : PayingDeskTests
 
     private async Task AssertPaidBesideLiarAsync(int liar, byte? signers)
     {
+        await ApproveBesideLiarAsync(liar, signers);
+
+        await UntilAsync("large", Final);
+    }
+
+    private async Task ApproveBesideLiarAsync(int liar, byte? signers)
+    {
         await OpenPayingDeskAsync("evm+quorum-total+slow-polls");
         var holder = Desk.Estate.Enclaves[liar];
         holder.ForgeCount = answer => CountForger.Fill(holder, answer, signers);
-
         await ApproveAsync(await AskAsync("large"));
-
-        await UntilAsync("large", Final);
     }
 
     // A later own call is paid, and the payment still waits without a nonce.

@@ -108,10 +108,12 @@ public sealed class InterruptedChangeTests : PayingDeskTests
         await estate.Admins.ApproveAsync(estate.Home, restore.Id);
         await World.SleepAsync(10);
         nodes[0].Kill();
+        await estate.Home.RestartAsync();
         await World.SleepAsync(190);
 
         var status = await StatusAsync(restore.Id);
         Assert.Equal(("open", "key.unknown"), (status.State, status.Refusal?.Code));
+        Assert.Equal("done", (await estate.Home.Grid.ExecuteAsync(restore.Id, Cancellation).OrSetback()).State);
     }
 
     private Task<RequestStatus> StatusAsync(RequestId id) => Desk.Estate.Home.Grid.GetRequestAsync(id, Cancellation).OrSetback();

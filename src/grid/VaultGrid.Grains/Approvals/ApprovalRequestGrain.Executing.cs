@@ -76,7 +76,7 @@ internal sealed partial class ApprovalRequestGrain : IRemindable
         }
     }
 
-    // A screener may answer, and rights come back. So may a lost key, but a restore that was told of a deletion must not try again.
+    // A screener may answer, and rights come back. So may a lost key, but its restore mustn't set off an old deletion or signature.
     private static bool MayPassWithSameApprovals(Refusal refusal, string? action) =>
         RequestDecisions.IsTemporary(refusal)
         || refusal.Hold == SigningHold.Blocked

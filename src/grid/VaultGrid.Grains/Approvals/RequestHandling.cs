@@ -93,7 +93,8 @@ internal sealed class RequestHandling(
             return obstacle;
         if (!(await stored.SettleAsync()).Is(out var report, out var refusal))
             return refusal;
-        if (report.State != RequestState.Open || await gathering.LacksApprovalsAsync(stored, cancellationToken))
+        var isWanted = report is { State: RequestState.Open, ExecutesWhenApproved: true };
+        if (!isWanted || await gathering.LacksApprovalsAsync(stored, cancellationToken))
             return report;
         if (report.Executor is not { } filer || await rights.CheckAsync(filer, report.Request, cancellationToken) is not { } denied)
             return await ExecuteAsync(stored, cancellationToken);

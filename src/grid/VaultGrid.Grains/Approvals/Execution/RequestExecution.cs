@@ -74,6 +74,10 @@ internal sealed partial class RequestExecution(
         {
             if (!attempt.Signatures.IsEmpty)
                 report = report with { Signatures = attempt.Signatures };
+
+            // The node that knows of the key's deletion may be away next time, so only people try that restore again.
+            if (stored.Request is RestoreSharedKeyRequest && refusal.Code == RefusalCode.KeyUnknown)
+                report = report with { ExecutesWhenApproved = false };
             await journals.SaveWithAsync(stored, RequestDecisions.Refuse(report, refusal, time.GetUtcNow()), stored.Approvals);
             LogRefused(logger, stored.Id, report.Action, refusal.Code);
             return refusal;
