@@ -73,6 +73,31 @@ public sealed class InterruptedChangeTests : PayingDeskTests
     }
 
     [Fact]
+    public async Task Approved_change_is_tried_again_although_the_database_has_lost_its_reminder()
+    {
+        await OpenAsync("ecdsa");
+        var (site, holders) = (Scene.Estate.Home, Scene.Estate.Enclaves.ToList());
+        var (inForce, nodes) = await Key.DescribeAsync(site);
+        var change = await Key.Queue.FileAsync(inForce, PolicyChanges.NextPrice(Scene, inForce), nodes);
+        Scene.Estate.Troubles[Part.Grid].IsSet = true;
+        using (var database = SimulatedDatabase.Open(site.Database.Folder, "grains.db"))
+        using (var forget = database.CreateCommand())
+        {
+            forget.CommandText = "DELETE FROM reminder WHERE name = 'execute'";
+            Assert.Equal(1, await forget.ExecuteNonQueryAsync(Cancellation));
+        }
+
+        await site.RestartAsync();
+        holders.ForEach(holder => holder.Kill());
+        await Key.Queue.ApproveAsync(change);
+        await World.SleepAsync(30);
+        holders.ForEach(holder => holder.Start());
+        await World.SleepAsync(130);
+
+        Assert.Equal("done", (await StatusAsync(change.Id)).State);
+    }
+
+    [Fact]
     public async Task Approved_change_takes_effect_once_the_lost_key_is_restored()
     {
         await OpenPayingDeskAsync("evm+slow-polls");
@@ -116,5 +141,5 @@ public sealed class InterruptedChangeTests : PayingDeskTests
         Assert.Equal("done", (await estate.Home.Grid.ExecuteAsync(restore.Id, Cancellation).OrSetback()).State);
     }
 
-    private Task<RequestStatus> StatusAsync(RequestId id) => Desk.Estate.Home.Grid.GetRequestAsync(id, Cancellation).OrSetback();
+    private Task<RequestStatus> StatusAsync(RequestId id) => Scene.Estate.Home.Grid.GetRequestAsync(id, Cancellation).OrSetback();
 }

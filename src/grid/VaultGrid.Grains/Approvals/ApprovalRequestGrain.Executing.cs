@@ -64,6 +64,10 @@ internal sealed partial class ApprovalRequestGrain : IRemindable
                 cancellationToken
             );
             _tried = answer.Refusal?.ToRefusal() is { } refusal && MayPassWithSameApprovals(refusal, action) ? [] : approvers;
+
+            // A failover during an approval loses the reminder, while the request is stored again.
+            if (answer.Refusal is not null && await this.GetReminder(Executing, cancellationToken) is null)
+                await this.RegisterOrUpdateReminder(Executing, ReminderPeriod, ReminderPeriod, cancellationToken);
         }
         catch (Exception exception) when (exception.MayPass())
         {
