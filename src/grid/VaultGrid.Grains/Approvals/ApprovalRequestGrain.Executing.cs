@@ -17,16 +17,16 @@ internal sealed partial class ApprovalRequestGrain : IRemindable
     public async Task<Answer<RequestReport>> ExecuteWhenApprovedAsync(ExecutionWish wish, CancellationToken cancellationToken)
     {
         // Before the wish is stored, so that no crash leaves it without its reminder.
-        await this.RegisterOrUpdateReminder(Executing, ReminderPeriod, ReminderPeriod, cancellationToken);
+        await SetReminderAsync(cancellationToken);
         return await HandleAsync(stored => RequestHandling.KeepWishAsync(stored, wish), cancellationToken);
     }
 
     public async Task ReceiveReminder(string reminderName, TickStatus status)
     {
         var stored = await reader.OpenAsync(Id, CancellationToken.None);
-        if (stored.Report is { State: RequestState.Open, ExecutesWhenApproved: true, Action: "change-policy" })
+        if (stored.Report.AwaitsExecution() && stored.Report.Action == "change-policy")
             await SettleAsync(CancellationToken.None);
-        else if (stored.Get().Value is { State: RequestState.Open, ExecutesWhenApproved: true })
+        else if (stored.Get().Value.AwaitsExecution())
             ExecuteSoon(stored);
         else if (await this.GetReminder(Executing) is { } reminder)
             await this.UnregisterReminder(reminder);
@@ -36,13 +36,12 @@ internal sealed partial class ApprovalRequestGrain : IRemindable
     private static ImmutableArray<Hash256> CertificatesOf(StoredRequest stored) =>
         [.. stored.Approvals.Select(approval => Hash256.Sha256(approval.Certificate.Span))];
 
+    private Task<IGrainReminder> SetReminderAsync(CancellationToken cancellationToken) =>
+        this.RegisterOrUpdateReminder(Executing, ReminderPeriod, ReminderPeriod, cancellationToken);
+
     private void ExecuteSoon(StoredRequest stored)
     {
-        if (
-            _executing is null
-            && stored.Report is { State: RequestState.Open, ExecutesWhenApproved: true }
-            && !CertificatesOf(stored).SequenceEqual(_tried)
-        )
+        if (_executing is null && stored.Report.AwaitsExecution() && !CertificatesOf(stored).SequenceEqual(_tried))
             _executing = this.RegisterGrainTimer(
                 ExecuteIfApprovedAsync,
                 new GrainTimerCreationOptions(TimeSpan.Zero, Timeout.InfiniteTimeSpan)
@@ -67,7 +66,7 @@ internal sealed partial class ApprovalRequestGrain : IRemindable
 
             // A failover during an approval loses the reminder, while the request is stored again.
             if (answer.Refusal is not null && await this.GetReminder(Executing, cancellationToken) is null)
-                await this.RegisterOrUpdateReminder(Executing, ReminderPeriod, ReminderPeriod, cancellationToken);
+                await SetReminderAsync(cancellationToken);
         }
         catch (Exception exception) when (exception.MayPass())
         {

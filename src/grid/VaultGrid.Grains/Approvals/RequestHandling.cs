@@ -93,8 +93,7 @@ internal sealed class RequestHandling(
             return obstacle;
         if (!(await stored.SettleAsync()).Is(out var report, out var refusal))
             return refusal;
-        var isWanted = report is { State: RequestState.Open, ExecutesWhenApproved: true };
-        if (!isWanted || await gathering.LacksApprovalsAsync(stored, cancellationToken))
+        if (!report.AwaitsExecution() || await gathering.LacksApprovalsAsync(stored, cancellationToken))
             return report;
         if (report.Executor is not { } filer || await rights.CheckAsync(filer, report.Request, cancellationToken) is not { } denied)
             return await ExecuteAsync(stored, cancellationToken);

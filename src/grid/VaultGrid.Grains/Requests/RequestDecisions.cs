@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using VaultGrid.Enclave.Contracts;
 
 namespace VaultGrid.Grains.Approvals;
@@ -5,6 +6,10 @@ namespace VaultGrid.Grains.Approvals;
 /// <summary>How a request moves: open → done, refused or expired, and from those no further. Pure.</summary>
 internal static class RequestDecisions
 {
+    /// <summary>True while the grid has to execute it by itself, once it is approved.</summary>
+    public static bool AwaitsExecution([NotNullWhen(true)] this RequestReport? report) =>
+        report is { State: RequestState.Open, ExecutesWhenApproved: true };
+
     /// <summary>A request as it is filed; refused where its document is not the one it names, or it could never be carried out.</summary>
     public static Outcome<RequestReport> File(RequestDocument request, SubmitRequest command, DateTimeOffset now)
     {
