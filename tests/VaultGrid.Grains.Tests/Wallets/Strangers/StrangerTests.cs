@@ -84,6 +84,23 @@ public sealed class StrangerTests(WalletSite site) : WalletTests(site)
     }
 
     [Fact, OnLoop]
+    public async Task A_stranger_that_took_the_nonce_of_its_order_is_adopted_once_it_is_final()
+    {
+        var account = await Site.OpenAsync();
+        Site.Node.Fail("eth_sendRawTransaction", -32000, "replacement transaction underpriced");
+        await account.PayAsync(account.Order("rent"), Signed);
+        var hash = await PayOutsideAsync(account, "1");
+        var adoption = new Adoption { Hash = hash, Id = "rent" };
+
+        // A conflict would tell the operator to dismiss it.
+        AssertHeld(await Site.Wallet.AdoptAsync(account.Name, adoption, Cancellation), "may displace");
+        await account.UntilAsync("rent", Unknown);
+
+        Assert.Null(await AdoptAsync(account, adoption));
+        Assert.Equal((hash, "1"), ((await account.UntilAsync("rent", Final)).Hash, await account.ReceivedAsync()));
+    }
+
+    [Fact, OnLoop]
     public async Task A_node_that_lags_raises_no_alarm_and_hides_no_stranger()
     {
         var account = await Site.OpenAsync();

@@ -6,7 +6,19 @@ internal static class AdoptedPayments
     /// <summary>Refuses an id that is paid, can still be paid by its own transaction, or was told as unpaid.</summary>
     public static Refusal? CheckAdoptable(this Payment stored, Stranger external)
     {
-        var isDisplaced = stored is { State: PaymentState.Unknown, Batch: not { Carrier: not null } } && stored.Nonce == external.Nonce;
+        var mayDisplace = stored.Nonce == external.Nonce && stored.Batch?.Carrier is null;
+
+        // Its own transaction can come back until the winner is final. Dismissing the winner would let the order be paid again.
+        if (mayDisplace && stored.State is PaymentState.AwaitsNode or PaymentState.Sent or PaymentState.Included)
+            return new Refusal(
+                RefusalCode.GridUnavailable,
+                $"'{stored.Id}' has a transaction of its own, which this one may displace: repeat this once it is 'unknown' or has ended"
+            )
+            {
+                Reason = new(ReasonKind.PossiblyPaid) { Transaction = external.Hash },
+            };
+
+        var isDisplaced = mayDisplace && stored.State == PaymentState.Unknown;
         var why = stored switch
         {
             { FreesId: true } or { IsAbandoned: true } => null,
