@@ -119,6 +119,31 @@ public sealed class InterruptedChangeTests : PayingDeskTests
     }
 
     [Fact]
+    public async Task Change_of_a_lost_key_under_an_old_database_does_not_stop_the_restore()
+    {
+        await OpenPayingDeskAsync("evm+slow-polls");
+        var site = Scene.Estate.Home;
+        var (forgotten, nodes) = await Key.DescribeAsync(site);
+        var copy = site.Database.Copy();
+        await PolicyChanges.ChangePriceAsync(Scene, site);
+        var (backedUp, _) = await Key.DescribeAsync(site);
+        Scene.Estate.Troubles[Part.Grid].IsSet = true;
+
+        Scene.Mishaps.LoseNodes(World.Dice.For("site"), Scene.Estate.Enclaves.Count);
+        await site.RestartAsync(() => site.Database.GoBackTo(copy));
+        Assert.NotNull(await Scene.AttendAsync().WhyNot());
+        await World.SleepAsync(60);
+        var rival = await Key.Queue.FileAsync(forgotten, PolicyChanges.NextPrice(Scene, forgotten, markup: 7), nodes);
+        await Key.Queue.ApproveAsync(rival);
+        await World.SleepAsync(130);
+        Assert.Contains("restore the key first", (await StatusAsync(rival.Id)).Refusal?.Detail, StringComparison.Ordinal);
+
+        await InsistAsync("the key is restored", Scene.AttendAsync);
+        await World.SleepAsync(130);
+        Assert.Equal(backedUp.ToUtf8(), (await Key.DescribeAsync(site)).Policy.ToUtf8());
+    }
+
+    [Fact]
     public async Task Restore_that_was_told_of_a_deletion_does_not_run_by_itself_once_that_node_is_away()
     {
         await OpenPayingDeskAsync("evm+ecdsa+spare-node+slow-polls");

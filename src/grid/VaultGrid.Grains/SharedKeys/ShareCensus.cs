@@ -41,11 +41,21 @@ internal sealed record ShareCensus(
             overdue.UnionWith(
                 key.Nodes.Where((node, place) => !desk.Sites.IsLocal(node) && asked[place].Refusal?.Code.IsRetriable() is true)
             );
-        return new ShareCensus(told.ToImmutable(), statements.ToImmutable()) { AwaitLists = [.. overdue] };
+        return new ShareCensus(told.ToImmutable(), statements.ToImmutable())
+        {
+            AwaitLists = [.. overdue],
+            Refusals = [.. key.Nodes.Zip(asked, (node, answer) => (node, answer.Refusal))],
+        };
     }
 
     /// <summary>The holders that can say nothing until there are new revocation lists.</summary>
     public ImmutableArray<NodeId> AwaitLists { get; private init; } = [];
+
+    /// <summary>How many holders say that they have a share.</summary>
+    public int SharesHeld => Told.Count(entry => entry.Said is { State: ShareState.Held });
+
+    /// <summary>Why each holder gave no statement, if it refused or was silent.</summary>
+    public ImmutableArray<(NodeId Node, Refusal? Refusal)> Refusals { get; private init; } = [];
 
     /// <summary>What is to be heard of a key whose shares are all destroyed: nobody is asked.</summary>
     public static ShareCensus Destroyed(KnownKey key) =>

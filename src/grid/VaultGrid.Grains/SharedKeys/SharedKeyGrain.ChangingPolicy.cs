@@ -25,6 +25,16 @@ internal sealed partial class SharedKeyGrain
         answers.OfType<Refusal>().Select(refusal => refusal.Code).ToList() is [_, ..] codes
         && (codes.Contains(RefusalCode.WitnessPending) || codes.TrueForAll(code => code.IsRetriable()));
 
+    // A node without a share may know the policy only from a database that went back. Its change would then be a rival of the policy in the
+    // key's backup, and stop every restore.
+    private Refusal? RequireShares(ShareCensus census, KnownKey key)
+    {
+        if (census.SharesHeld > key.Version.Faulty || kept.State.IsDeleted)
+            return null;
+        var why = $"{census.SharesHeld} of the {key.Nodes.Count} holders of '{key.Birth.KeyId}' have a share, too few to change its policy";
+        return Telling(census.Refusals, key) ?? new Refusal(RefusalCode.GridUnavailable, $"{why}: restore the key first");
+    }
+
     private async Task<Answer<SharesPerformed>> ChangePolicyAsync(
         PerformOnShares command,
         RequestDocument document,
@@ -35,9 +45,10 @@ internal sealed partial class SharedKeyGrain
         var change = (ChangePolicyRequest)document.Request;
         try
         {
-            // Across sites, AwaitTurnAsync does this.
-            if (!IsAcrossSites(Known().Value))
-                await FinishEarlierChangeAsync(cancellationToken);
+            // Across sites, AwaitTurnAsync finishes an earlier change.
+            var survey = IsAcrossSites(Known().Value)
+                ? await CatchUpAsync(Known().Value, cancellationToken)
+                : await FinishEarlierChangeAsync(cancellationToken);
 
             var key = Known().Value;
             if (!IsAcrossSites(key) && IsOvertaken(change, key))
@@ -46,6 +57,8 @@ internal sealed partial class SharedKeyGrain
                 return new Refusal(RefusalCode.PolicySuperseded, $"{why}; make a new one");
             }
 
+            if (change.NextPolicy != key.PolicyHash && RequireShares(survey.Census, key) is { } tooFew)
+                return tooFew;
             if (_policyClaims.HaveRivalOf(change, desk.Time.GetUtcNow()))
                 return new Refusal(RefusalCode.GridUnavailable, "an earlier change of the policy has reached only some holders; try again");
             return await PerformAtHoldersAsync(command, document, key, cancellationToken);
@@ -61,13 +74,13 @@ internal sealed partial class SharedKeyGrain
     }
 
     // A change may have reached only some holders, or this silo's database may have forgotten it.
-    private async Task FinishEarlierChangeAsync(CancellationToken cancellationToken)
+    private async Task<Survey> FinishEarlierChangeAsync(CancellationToken cancellationToken)
     {
         var survey = await SurveyPoliciesAsync(cancellationToken);
         if (survey.Holdings.Told.All(said => said.PolicyNumber <= survey.Key.Policy.Number))
-            return;
+            return survey;
         await OfferPoliciesAsync(survey, cancellationToken);
-        _ = await SurveyPoliciesAsync(cancellationToken);
+        return await SurveyPoliciesAsync(cancellationToken);
     }
 
     private async Task<Survey> SurveyPoliciesAsync(CancellationToken cancellationToken)

@@ -83,7 +83,8 @@ internal sealed partial class SharedKeyGrain
         }
 
         if (!enough)
-            return Telling(asked, key) ?? new Refusal(RefusalCode.GridUnavailable, $"{records.Length} of {key.Nodes.Count} holders did it");
+            return Telling(asked.Select(pair => (pair.Node, pair.Outcome.Refusal)), key)
+                ?? new Refusal(RefusalCode.GridUnavailable, $"{records.Length} of {key.Nodes.Count} holders did it");
         return new SharesPerformed(done, blames.ToReports());
     }
 
@@ -147,11 +148,11 @@ internal sealed partial class SharedKeyGrain
     }
 
     // The most telling of the refusals: silence says least.
-    private Refusal? Telling(IEnumerable<(NodeId Node, Outcome<HolderRecord> Outcome)> asked, KnownKey key) =>
+    private Refusal? Telling(IEnumerable<(NodeId Node, Refusal? Refusal)> asked, KnownKey key) =>
         IsAcrossSites(key)
-            ? HolderRefusals.Credible(asked.Select(pair => (pair.Node, pair.Outcome.Refusal)), key.Version.Faulty, desk.Sites)
+            ? HolderRefusals.Credible(asked, key.Version.Faulty, desk.Sites)
             : asked
-                .Select(pair => pair.Outcome.Refusal)
+                .Select(pair => pair.Refusal)
                 .OfType<Refusal>()
                 .OrderBy(refusal => refusal.Code == RefusalCode.EnclaveDetached)
                 .FirstOrDefault();
