@@ -44,7 +44,7 @@ internal sealed record ShareCensus(
         return new ShareCensus(told.ToImmutable(), statements.ToImmutable())
         {
             AwaitLists = [.. overdue],
-            Refusals = [.. key.Nodes.Zip(asked, (node, answer) => (node, answer.Refusal))],
+            Refusals = [.. asked.Select(answer => answer.Refusal).OfType<Refusal>()],
         };
     }
 
@@ -54,8 +54,8 @@ internal sealed record ShareCensus(
     /// <summary>How many holders say that they have a share.</summary>
     public int SharesHeld => Told.Count(entry => entry.Said is { State: ShareState.Held });
 
-    /// <summary>Why each holder gave no statement, if it refused or was silent.</summary>
-    public ImmutableArray<(NodeId Node, Refusal? Refusal)> Refusals { get; private init; } = [];
+    /// <summary>The answers of the holders that refused or were silent.</summary>
+    public ImmutableArray<Refusal> Refusals { get; private init; } = [];
 
     /// <summary>What is to be heard of a key whose shares are all destroyed: nobody is asked.</summary>
     public static ShareCensus Destroyed(KnownKey key) =>

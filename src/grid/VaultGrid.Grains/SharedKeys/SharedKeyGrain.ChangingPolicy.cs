@@ -1,3 +1,5 @@
+using VaultGrid.Grains.Approvals;
+
 namespace VaultGrid.Grains.SharedKeys;
 
 /// <content>
@@ -27,12 +29,18 @@ internal sealed partial class SharedKeyGrain
 
     // A node without a share may know the policy only from a database that went back. Its change would then be a rival of the policy in the
     // key's backup, and stop every restore.
-    private Refusal? RequireShares(ShareCensus census, KnownKey key)
+    private Refusal? RequireShares(Survey survey)
     {
+        var (key, census, _) = survey;
         if (census.SharesHeld > key.Version.Faulty || kept.State.IsDeleted)
             return null;
-        var why = $"{census.SharesHeld} of the {key.Nodes.Count} holders of '{key.Birth.KeyId}' have a share, too few to change its policy";
-        return Telling(census.Refusals, key) ?? new Refusal(RefusalCode.GridUnavailable, $"{why}: restore the key first");
+
+        // One holder's refusal must neither close the request nor end its retries.
+        var cause = census.Refusals.MinBy(refusal => refusal.Code == RefusalCode.EnclaveDetached);
+        if (cause is not null && (RequestDecisions.IsOutage(cause) || cause.Code == RefusalCode.KeyUnknown))
+            return cause;
+        var why = $"{census.SharesHeld} of the {key.Nodes.Count} holders of '{key.Birth.KeyId}' show a share, too few to change its policy";
+        return new Refusal(RefusalCode.GridUnavailable, $"{why}: {cause?.Detail ?? "restore the key first"}");
     }
 
     private async Task<Answer<SharesPerformed>> ChangePolicyAsync(
@@ -45,10 +53,8 @@ internal sealed partial class SharedKeyGrain
         var change = (ChangePolicyRequest)document.Request;
         try
         {
-            // Across sites, AwaitTurnAsync finishes an earlier change.
-            var survey = IsAcrossSites(Known().Value)
-                ? await CatchUpAsync(Known().Value, cancellationToken)
-                : await FinishEarlierChangeAsync(cancellationToken);
+            // Across sites, AwaitTurnAsync does this.
+            var survey = IsAcrossSites(Known().Value) ? null : await FinishEarlierChangeAsync(cancellationToken);
 
             var key = Known().Value;
             if (!IsAcrossSites(key) && IsOvertaken(change, key))
@@ -57,7 +63,7 @@ internal sealed partial class SharedKeyGrain
                 return new Refusal(RefusalCode.PolicySuperseded, $"{why}; make a new one");
             }
 
-            if (change.NextPolicy != key.PolicyHash && RequireShares(survey.Census, key) is { } tooFew)
+            if (survey is not null && change.NextPolicy != key.PolicyHash && RequireShares(survey) is { } tooFew)
                 return tooFew;
             if (_policyClaims.HaveRivalOf(change, desk.Time.GetUtcNow()))
                 return new Refusal(RefusalCode.GridUnavailable, "an earlier change of the policy has reached only some holders; try again");

@@ -83,8 +83,7 @@ internal sealed partial class SharedKeyGrain
         }
 
         if (!enough)
-            return Telling(asked.Select(pair => (pair.Node, pair.Outcome.Refusal)), key)
-                ?? new Refusal(RefusalCode.GridUnavailable, $"{records.Length} of {key.Nodes.Count} holders did it");
+            return Telling(asked, key) ?? new Refusal(RefusalCode.GridUnavailable, $"{records.Length} of {key.Nodes.Count} holders did it");
         return new SharesPerformed(done, blames.ToReports());
     }
 
@@ -148,11 +147,11 @@ internal sealed partial class SharedKeyGrain
     }
 
     // The most telling of the refusals: silence says least.
-    private Refusal? Telling(IEnumerable<(NodeId Node, Refusal? Refusal)> asked, KnownKey key) =>
+    private Refusal? Telling(IEnumerable<(NodeId Node, Outcome<HolderRecord> Outcome)> asked, KnownKey key) =>
         IsAcrossSites(key)
-            ? HolderRefusals.Credible(asked, key.Version.Faulty, desk.Sites)
+            ? HolderRefusals.Credible(asked.Select(pair => (pair.Node, pair.Outcome.Refusal)), key.Version.Faulty, desk.Sites)
             : asked
-                .Select(pair => pair.Refusal)
+                .Select(pair => pair.Outcome.Refusal)
                 .OfType<Refusal>()
                 .OrderBy(refusal => refusal.Code == RefusalCode.EnclaveDetached)
                 .FirstOrDefault();
