@@ -86,8 +86,10 @@ internal sealed class DeskModel(Scene scene, Desk desk)
             && one.Status?.Detail?.Contains("with another nonce", StringComparison.Ordinal) is true
         );
 
-    public static bool IsBeyondCeiling(Withdrawal one) =>
-        one.Account.Chain.FeeLevel > RiseWithinCeiling * one.Account.Chain.FeeLevelsSince(one.Ordered).Min();
+    public static bool IsBeyondCeiling(Withdrawal one) => one.Account.Chain.FeeLevel > CeilingOf(one);
+
+    /// <summary>True where even the oldest quote that a silo may still use is beyond the ceiling.</summary>
+    public static bool IsQuotedBeyondCeiling(Withdrawal one, TimeSpan now) => one.Account.Chain.FeeLevelsSince(now).Min() > CeilingOf(one);
 
     public bool MayBeTrue(Cause cause, Withdrawal one, TimeSpan since) =>
         cause switch
@@ -129,6 +131,8 @@ internal sealed class DeskModel(Scene scene, Desk desk)
                 other == one || (one.Account.Chain.IsBitcoin && other.Account == one.Account && !(other.Ended < since))
             )
             .Min(other => other.Ordered);
+
+    private static int CeilingOf(Withdrawal one) => RiseWithinCeiling * one.Account.Chain.FeeLevelsSince(one.Ordered).Min();
 
     private IEnumerable<Withdrawal> OpenOfSameAccount(Withdrawal one) =>
         Business.Withdrawals.All.Where(other => other.Account == one.Account && other.End is null);

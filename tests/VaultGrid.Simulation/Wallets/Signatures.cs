@@ -39,7 +39,7 @@ internal sealed class Signatures(Desk desk)
     private async Task ApproveAsync(Withdrawal one, RequestId request)
     {
         if (one.LastApproved is null)
-            one.WasApprovedBeyondCeiling = DeskModel.IsBeyondCeiling(one);
+            one.WasApprovedBeyondCeiling = DeskModel.IsQuotedBeyondCeiling(one, desk.World.Now);
         one.LastApproved = await desk.Estate.Admins.ApproveAsync(desk.Estate.Home, request);
     }
 }
