@@ -55,7 +55,7 @@ internal sealed class DeskModel(Scene scene, Desk desk)
             return true;
 
         // A gap's filler is signed under the permit of a payment behind it, and within the fee which that one has offered for it.
-        if (ProgressJudge.IsBehindFiller(one) && (MayBeTrue(Cause.Freeze, one, World.Now) || OpenOfSameAccount(one).Any(IsBeyondCeiling)))
+        if (ProgressJudge.IsBehindFiller(one) && OpenOfSameAccount(one).Any(MayHoldFillerUp))
             return true;
         if (one.IsSigned && !one.MayBeUnderpriced)
             return one.Told == Cause.Funds && MayBeTrue(Cause.Funds, one, World.Now);
@@ -133,6 +133,8 @@ internal sealed class DeskModel(Scene scene, Desk desk)
             .Min(other => other.Ordered);
 
     private static int CeilingOf(Withdrawal one) => RiseWithinCeiling * one.Account.Chain.FeeLevelsSince(one.Ordered).Min();
+
+    private bool MayHoldFillerUp(Withdrawal one) => MayBeTrue(Cause.Freeze, one, World.Now) || IsBeyondCeiling(one);
 
     private IEnumerable<Withdrawal> OpenOfSameAccount(Withdrawal one) =>
         Business.Withdrawals.All.Where(other => other.Account == one.Account && other.End is null);

@@ -1,9 +1,12 @@
 namespace VaultGrid.Simulation;
 
-/// <summary>The time that a judge adds to its bound: a minute for each gap that is filled after a delay.</summary>
+/// <summary>The time that a judge adds to its bound for the gaps that are filled in turn, each after a delay.</summary>
 internal sealed class GapTime(World world, Setup setup)
 {
     private static readonly TimeSpan Most = TimeSpan.FromMinutes(45);
+
+    // The delay begins only when the approvers have seen the filler's request.
+    private static readonly TimeSpan Each = DeskRules.Delay + TimeSpan.FromSeconds(30);
 
     private long? _lastNonce;
 
@@ -19,7 +22,7 @@ internal sealed class GapTime(World world, Setup setup)
         if (AreFillersDelayed && Added < Most && nonce > _lastNonce)
         {
             world.Allow(Allowance.GapsInTurn);
-            Added += TimeSpan.FromMinutes(1);
+            Added += Each;
         }
 
         _lastNonce = nonce;
