@@ -46,7 +46,8 @@ internal sealed class TestRelay : IAsyncDisposable
         builder.WebHost.UseKestrelHttpsConfiguration();
         builder.AddVaultGridRelay(options =>
         {
-            (options.Port, options.HealthPort) = (0, null);
+            // The system would give a stopped relay's port to another test's relay, which would then answer in its place.
+            (options.Port, options.HealthPort) = (Testing.FreePort.Take(), null);
             (options.CertificateFile, options.KeyFile, options.PassphraseFile) = (
                 issued.ChainFile,
                 issued.KeyFile,
