@@ -73,6 +73,28 @@ public sealed class InterruptedChangeTests : PayingDeskTests
     }
 
     [Fact]
+    public async Task One_holder_cannot_end_an_approved_change_while_the_others_are_away()
+    {
+        await OpenAsync("ecdsa");
+        var holders = Scene.Estate.Enclaves.ToList();
+        var (inForce, nodes) = await Key.DescribeAsync(Scene.Estate.Home);
+        var change = await Key.Queue.FileAsync(inForce, PolicyChanges.NextPrice(Scene, inForce), nodes);
+        Scene.Estate.Troubles[Part.Grid].IsSet = true;
+
+        var lie = new Refusal(RefusalCode.PolicySuperseded, "a lie");
+        holders[0].Intercept = (kind, answer) => kind == EnclaveCallKind.DescribeShare ? lie : answer;
+        holders[1..].ForEach(holder => holder.Kill());
+        await Key.Queue.ApproveAsync(change);
+        await World.SleepAsync(30);
+        var status = await StatusAsync(change.Id);
+        Assert.Equal(("open", "grid.unavailable"), (status.State, status.Refusal?.Code));
+
+        holders[1..].ForEach(holder => holder.Start());
+        await World.SleepAsync(130);
+        Assert.Equal("done", (await StatusAsync(change.Id)).State);
+    }
+
+    [Fact]
     public async Task Approved_change_is_tried_again_although_the_database_has_lost_its_reminder()
     {
         await OpenAsync("ecdsa");
@@ -116,6 +138,33 @@ public sealed class InterruptedChangeTests : PayingDeskTests
         await InsistAsync("the key is restored", Scene.AttendAsync);
         await World.SleepAsync(130);
         Assert.Equal("done", (await StatusAsync(change.Id)).State);
+    }
+
+    [Fact]
+    public async Task Change_that_waits_for_a_restore_can_be_rejected()
+    {
+        await OpenAsync("ecdsa");
+        var site = Scene.Estate.Home;
+        var (inForce, nodes) = await Key.DescribeAsync(site);
+        Scene.Estate.Troubles[Part.Grid].IsSet = true;
+        Scene.Mishaps.LoseNodes(World.Dice.For("site"), Scene.Estate.Enclaves.Count);
+        await site.RestartAsync();
+        Assert.NotNull(await Scene.AttendAsync().WhyNot());
+        await World.SleepAsync(60);
+        var change = await Key.Queue.FileAsync(inForce, PolicyChanges.NextPrice(Scene, inForce), nodes);
+        await Key.Queue.ApproveAsync(change);
+        await World.SleepAsync(130);
+
+        var waiting = await StatusAsync(change.Id);
+        foreach (var rejection in Scene.Estate.Admins.Papers.Admins.Select(admin => admin.Reject(waiting.Hash)))
+            await site
+                .Grid.RejectAsync(change.Id, new(rejection.Certificate, rejection.Signature, rejection.Reason), Cancellation)
+                .OrSetback();
+        await InsistAsync("the key is restored", Scene.AttendAsync);
+        await World.SleepAsync(130);
+
+        Assert.Equal("request.rejected", (await StatusAsync(change.Id)).Refusal?.Code);
+        Assert.Equal(inForce.Hash(), (await Key.DescribeAsync(site)).Policy.Hash());
     }
 
     [Fact]

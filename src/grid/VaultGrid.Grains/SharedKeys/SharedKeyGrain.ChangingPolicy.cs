@@ -35,12 +35,14 @@ internal sealed partial class SharedKeyGrain
         if (census.SharesHeld > key.Version.Faulty || kept.State.IsDeleted)
             return null;
 
-        // One holder's refusal must neither close the request nor end its retries.
-        var cause = census.Refusals.MinBy(refusal => refusal.Code == RefusalCode.EnclaveDetached);
-        if (cause is not null && (RequestDecisions.IsOutage(cause) || cause.Code == RefusalCode.KeyUnknown))
-            return cause;
+        // Where every holder has answered, none has taken the change. A retriable refusal would keep its approvers from rejecting it.
         var why = $"{census.SharesHeld} of the {key.Nodes.Count} holders of '{key.Birth.KeyId}' show a share, too few to change its policy";
-        return new Refusal(RefusalCode.GridUnavailable, $"{why}: {cause?.Detail ?? "restore the key first"}");
+        var unheard = census.Refusals.Where(refusal => refusal.Code != RefusalCode.KeyUnknown);
+        if (unheard.MinBy(refusal => refusal.Code == RefusalCode.EnclaveDetached) is not { } cause)
+            return new Refusal(RefusalCode.KeyUnknown, $"{why}: restore the key first");
+
+        // One holder's refusal must neither close the request nor end its retries.
+        return RequestDecisions.IsOutage(cause) ? cause : new Refusal(RefusalCode.GridUnavailable, $"{why}: {cause.Detail}");
     }
 
     private async Task<Answer<SharesPerformed>> ChangePolicyAsync(
