@@ -80,6 +80,41 @@ public sealed class BitcoinBatchTests(WalletSite site) : WalletTests(site)
         Assert.Null((await account.RepairAsync()).Alarm);
     }
 
+    [Fact, OnLoop]
+    public async Task A_stranger_that_took_the_coins_of_a_batch_is_adopted_once_the_batch_is_given_up()
+    {
+        var policy = Site.Policy("displaced-batch");
+        var key = await Site.MakeKeyAsync(policy);
+        var account = await OpenAsync(0, policy.KeyId);
+        var (one, two) = (account.Payout("one", "0.1"), account.Payout("two", "0.2") with { To = NewAddress() });
+        var stranger = await SignOutsideAsync(account.Order("two", "0.2") with { To = two.To });
+        var adoption = new Adoption { Hash = stranger.Id.ToString(), Id = "two" };
+
+        await Site.SendAsync(account, TestBatches.Order("b", one, two));
+        await account.ApproveAsync(await account.GetAsync("one"));
+        await account.UntilAsync("two", Sent);
+        await Site.Bitcoin.CallAsync("generateblock", "raw(53)", new JsonArray(Convert.ToHexString(stranger.ToBytes())));
+        Assert.Contains("may displace", (await AdoptAsync())?.Detail, StringComparison.Ordinal);
+        await account.UntilAsync("two", Unknown);
+        Assert.Contains("--give-up", (await AdoptAsync())?.Detail, StringComparison.Ordinal);
+
+        await Site.Wallet.CancelBatchAsync(account.Name, "b", new ReplacementOrder { GiveUp = true }, Cancellation);
+        Assert.Null(await AdoptAsync());
+        Assert.Equal(adoption.Hash, (await account.UntilAsync("two", Final)).Hash);
+        Assert.True((await account.GetAsync("one")).Abandoned);
+
+        async Task<Refusal?> AdoptAsync() => (await Site.Wallet.AdoptAsync(account.Name, adoption, Cancellation)).Refusal;
+
+        async Task<BitcoinTransaction> SignOutsideAsync(PaymentOrder order)
+        {
+            var psbt = (await Site.Wallet.PreviewAsync(account.Name, order, Cancellation)).Value.Unsigned!.Value.ToArray();
+            var xpub = ExtendedPublicKey.Parse(account.Status.ExtendedPublicKey!).Value;
+            var subject = new SigningSubject.Document(SigningAlgorithm.BitcoinTransaction, Hash256.Sha256(psbt), xpub);
+            var done = await Site.Site.DoAsync(Site.Site.Admins.Sign(key, policy, subject, "m/84'/1'/0'"), psbt);
+            return BitcoinTransaction.Parse(done.SignedBitcoin!.Transaction!.Value.Span).Value;
+        }
+    }
+
     [Theory, OnLoop]
     [InlineData("each 0.25 BTC", "'each'")]
     [InlineData("total 0.25 BTC in 1d", "too small for this signature")]

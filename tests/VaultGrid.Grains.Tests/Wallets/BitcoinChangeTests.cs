@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
 using VaultGrid.Crypto.Bitcoin;
-using VaultGrid.Model.Effects;
 using static VaultGrid.Client.PaymentStates;
 
 namespace VaultGrid.Grains.Tests.Wallets;
@@ -209,12 +208,6 @@ public sealed class BitcoinChangeTests(WalletSite site) : WalletTests(site)
     private static decimal Number(string text) => decimal.Parse(text, CultureInfo.InvariantCulture);
 
     private static async Task<decimal> AvailableAsync(TestAccount account) => Number((await account.BalancesAsync())[0].Available);
-
-    private static byte[] Sign(TestWallet own, PaymentStatus payment)
-    {
-        var psbt = Psbt.Parse(payment.Unsigned!.Value.Span).Value;
-        return psbt.WithSignatures(PsbtReading.Of(psbt, own.Account).Value.Parts.Select(own.Sign)).Value.ToTransaction().Value.ToBytes();
-    }
 
     private static async Task<PaymentStatus> PayAsync(TestWallet own, TestAccount account, string id)
     {

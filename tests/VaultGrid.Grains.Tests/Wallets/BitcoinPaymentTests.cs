@@ -361,13 +361,6 @@ public sealed class BitcoinPaymentTests(WalletSite site) : WalletTests(site)
         await account.UntilAsync("cheap", Final);
     }
 
-    private static byte[] Sign(TestWallet own, PaymentStatus payment)
-    {
-        var psbt = Psbt.Parse(payment.Unsigned!.Value.Span).Value;
-        var signatures = PsbtReading.Of(psbt, own.Account).Value.Parts.Select(own.Sign);
-        return psbt.WithSignatures(signatures).Value.ToTransaction().Value.ToBytes();
-    }
-
     // As a node does that has seen neither the payment nor its block.
     private async Task<PaymentStatus> PayAndStillListItsCoinAsync(TestAccount account, string id)
     {

@@ -1,4 +1,6 @@
+using VaultGrid.Crypto.Bitcoin;
 using VaultGrid.Crypto.Ethereum;
+using VaultGrid.Model.Effects;
 using VaultGrid.Model.Rules;
 
 namespace VaultGrid.Grains.Tests.Wallets;
@@ -26,6 +28,13 @@ public abstract class WalletTests(WalletSite site) : IAsyncLifetime
     {
         var transaction = EthereumTransaction.DecodeUnsigned(payment.Unsigned!.Value.Span).Value;
         return transaction.EncodeSigned(key.Sign(transaction.SigningHash.ToArray()));
+    }
+
+    private protected static byte[] Sign(TestWallet own, PaymentStatus payment)
+    {
+        var psbt = Psbt.Parse(payment.Unsigned!.Value.Span).Value;
+        var signatures = PsbtReading.Of(psbt, own.Account).Value.Parts.Select(own.Sign);
+        return psbt.WithSignatures(signatures).Value.ToTransaction().Value.ToBytes();
     }
 
     private protected Task<TestAccount> OpenOwnAsync(PrivateKey key) =>

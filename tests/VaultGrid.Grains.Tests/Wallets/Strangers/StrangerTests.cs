@@ -306,6 +306,31 @@ public sealed class StrangerTests(WalletSite site) : WalletTests(site)
             BitcoinFaucet.Sign(own, (await outside.PrepareAsync(own.Account, [new Payee(to, amount)], BitcoinFaucet.Rate)).Value);
     }
 
+    [Fact]
+    public async Task A_Bitcoin_stranger_that_took_the_coins_of_its_order_is_adopted_once_it_is_final()
+    {
+        Site.Bitcoin.Need();
+        using var own = new TestWallet(173, coin: 1);
+        using var outside = new BitcoinChain(Site.Bitcoin.Faucet.Settings());
+        await FundAsync(own);
+        var account = await OpenAsync(own);
+        var payee = BitcoinAddress.Of(LockingScript.P2wsh([173]), BitcoinNetwork.Regtest)!;
+        var prepared = await outside.PrepareAsync(own.Account, [new Payee(payee.Script, 10_000_000)], FeeRate.PerVByte(30));
+        var stranger = BitcoinFaucet.Sign(own, prepared.Value);
+        var adoption = new Adoption { Hash = stranger.Id.ToString(), Id = "rent" };
+
+        var payment = (await account.TryAsync(account.Order("rent", "0.1") with { To = payee.ToString() })).Value;
+        await account.SubmitAsync("rent", Sign(own, payment));
+        Assert.NotEqual(adoption.Hash, (await account.UntilAsync("rent", Sent)).Hash);
+        await Site.Bitcoin.CallAsync("generateblock", "raw(53)", new JsonArray(Convert.ToHexString(stranger.ToBytes())));
+
+        AssertHeld(await Site.Wallet.AdoptAsync(account.Name, adoption, Cancellation), "may displace");
+        await account.UntilAsync("rent", Unknown);
+
+        Assert.Null(await AdoptAsync(account, adoption));
+        Assert.Equal(adoption.Hash, (await account.UntilAsync("rent", Final)).Hash);
+    }
+
     private async Task FundAsync(TestWallet own)
     {
         var first = own.Account.Type.AddressOf(own.Account.Key.Derive([0, 0]).Value.PublicKey, BitcoinNetwork.Regtest);

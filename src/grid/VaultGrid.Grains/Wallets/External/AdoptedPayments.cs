@@ -6,7 +6,7 @@ internal static class AdoptedPayments
     /// <summary>Refuses an id that is paid, can still be paid by its own transaction, or was told as unpaid.</summary>
     public static Refusal? CheckAdoptable(this Payment stored, Stranger external)
     {
-        var mayDisplace = stored.Nonce == external.Nonce && stored.Batch?.Carrier is null;
+        var mayDisplace = stored.Nonce == external.Nonce;
 
         // Its own transaction can come back until the winner is final. Dismissing the winner would let the order be paid again.
         if (mayDisplace && stored.State is PaymentState.AwaitsNode or PaymentState.Sent or PaymentState.Included)
@@ -19,6 +19,14 @@ internal static class AdoptedPayments
             };
 
         var isDisplaced = mayDisplace && stored.State == PaymentState.Unknown;
+
+        // Adopting one payout frees the batch's other ids, which the same stranger may have paid.
+        if (isDisplaced && stored.Batch?.Carrier is not null)
+            return new Refusal(
+                RefusalCode.WalletConflict,
+                $"'{stored.Id}' shares a transaction with its batch: run 'vaultgrid wallet batch cancel --give-up', then repeat this"
+            );
+
         var why = stored switch
         {
             { FreesId: true } or { IsAbandoned: true } => null,
