@@ -1,3 +1,4 @@
+using System.Text;
 using VaultGrid.Simulation;
 
 namespace VaultGrid.Grains.Tests.Desks;
@@ -165,6 +166,41 @@ public sealed class InterruptedChangeTests : PayingDeskTests
 
         Assert.Equal("request.rejected", (await StatusAsync(change.Id)).Refusal?.Code);
         Assert.Equal(inForce.Hash(), (await Key.DescribeAsync(site)).Policy.Hash());
+    }
+
+    [Fact]
+    public async Task Change_that_the_last_holder_of_a_lost_key_may_have_taken_cannot_be_rejected()
+    {
+        await OpenAsync("ecdsa");
+        var (site, holders) = (Scene.Estate.Home, Scene.Estate.Enclaves.ToList());
+        var (inForce, nodes) = await Key.DescribeAsync(site);
+        var change = await Key.Queue.FileAsync(inForce, PolicyChanges.NextPrice(Scene, inForce), nodes);
+        Scene.Estate.Troubles[Part.Grid].IsSet = true;
+
+        // The holders take the change, but the silo hears neither that nor which policy they have.
+        var lost = new Refusal(RefusalCode.EnclaveDetached, "the answer is lost");
+        var id = Encoding.UTF8.GetBytes(change.Id.ToString());
+        foreach (var holder in holders)
+            holder.Intercept = (kind, answer) => kind == EnclaveCallKind.DescribeHolding || answer.Span.IndexOf(id) >= 0 ? lost : answer;
+        await Key.Queue.ApproveAsync(change);
+        await World.SleepAsync(10);
+        holders[1..].ForEach(Scene.Mishaps.Lose);
+        holders.ForEach(holder => holder.Intercept = null);
+        holders[0].Intercept = (kind, answer) => kind == EnclaveCallKind.DescribeHolding ? lost : answer;
+        await site.RestartAsync();
+        _ = await Scene.AttendAsync().WhyNot();
+        await World.SleepAsync(190);
+        holders[0].Kill();
+
+        var waiting = await StatusAsync(change.Id);
+        var rejection = Scene.Estate.Admins.Papers.Admins[0].Reject(waiting.Hash);
+        var answer = await site.Grid.RejectAsync(
+            change.Id,
+            new(rejection.Certificate, rejection.Signature, rejection.Reason),
+            Cancellation
+        );
+        Assert.Contains("restore the key first", waiting.Refusal?.Detail, StringComparison.Ordinal);
+        Assert.Equal(RefusalCode.StateConflict, answer.Refusal?.Code);
     }
 
     [Fact]

@@ -31,18 +31,20 @@ internal sealed partial class SharedKeyGrain
     // key's backup, and stop every restore.
     private Refusal? RequireShares(Survey survey)
     {
-        var (key, census, _) = survey;
+        var (key, census, holdings) = survey;
         if (census.SharesHeld > key.Version.Faulty || kept.State.IsDeleted)
             return null;
 
-        // Where every holder has answered, none has taken the change. A retriable refusal would keep its approvers from rejecting it.
-        var why = $"{census.SharesHeld} of the {key.Nodes.Count} holders of '{key.Birth.KeyId}' show a share, too few to change its policy";
-        var unheard = census.Refusals.Where(refusal => refusal.Code != RefusalCode.KeyUnknown);
-        if (unheard.MinBy(refusal => refusal.Code == RefusalCode.EnclaveDetached) is not { } cause)
-            return new Refusal(RefusalCode.KeyUnknown, $"{why}: restore the key first");
-
         // One holder's refusal must neither close the request nor end its retries.
-        return RequestDecisions.IsOutage(cause) ? cause : new Refusal(RefusalCode.GridUnavailable, $"{why}: {cause.Detail}");
+        var why = $"{census.SharesHeld} of the {key.Nodes.Count} holders of '{key.Birth.KeyId}' show a share, too few to change its policy";
+        var refusals = census.Refusals.Where(refusal => refusal.Code != RefusalCode.KeyUnknown);
+        if (refusals.MinBy(refusal => refusal.Code == RefusalCode.EnclaveDetached) is { } cause)
+            return RequestDecisions.IsOutage(cause) ? cause : new Refusal(RefusalCode.GridUnavailable, $"{why}: {cause.Detail}");
+
+        // Only a refusal that isn't retriable lets approvers reject the change, so every holder must show that it hasn't taken it.
+        var unchanged = holdings.Told.Where(said => said.PolicyNumber <= key.Policy.Number).Select(said => said.Node).ToHashSet();
+        var isUntaken = census.Told.All(holder => holder.KnowsNothing || unchanged.Contains(holder.Node));
+        return new Refusal(isUntaken ? RefusalCode.KeyUnknown : RefusalCode.GridUnavailable, $"{why}: restore the key first");
     }
 
     private async Task<Answer<SharesPerformed>> ChangePolicyAsync(
