@@ -96,7 +96,7 @@ public sealed class BitcoinBatchTests(WalletSite site) : WalletTests(site)
         await Site.Bitcoin.CallAsync("generateblock", "raw(53)", new JsonArray(Convert.ToHexString(stranger.ToBytes())));
         Assert.Contains("may displace", (await AdoptAsync())?.Detail, StringComparison.Ordinal);
         await account.UntilAsync("two", Unknown);
-        Assert.Contains("--give-up", (await AdoptAsync())?.Detail, StringComparison.Ordinal);
+        Assert.Contains($"batch cancel {account.Name} b --give-up", (await AdoptAsync())?.Detail, StringComparison.Ordinal);
 
         await Site.Wallet.CancelBatchAsync(account.Name, "b", new ReplacementOrder { GiveUp = true }, Cancellation);
         Assert.Null(await AdoptAsync());

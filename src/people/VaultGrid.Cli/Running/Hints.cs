@@ -83,7 +83,7 @@ internal static class Hints
             RefusalCode.StoreVersion =>
                 "start the enclave with the version and options that wrote the store; otherwise replace the node (docs/operate/recovery.md)",
             RefusalCode.KeyUnknown =>
-                "check the name and the cluster with 'vaultgrid key list'; a deleted key doesn't come back, and a listed key that a new node lacks comes with 'vaultgrid cluster sync'",
+                "check the name and the cluster with 'vaultgrid key list'; a deleted key doesn't come back, a new node gets listed keys with 'vaultgrid cluster sync', and 'vaultgrid doctor' says how to restore a lost one",
             RefusalCode.KeyExists => "choose another name",
             RefusalCode.KeyForeign => "fetch the wrap key again with 'vaultgrid threshold wrap-key NODE --key KEY'",
             RefusalCode.NodeUnknown => "check the number with 'vaultgrid cluster status', and the silo's setting VaultGrid:Enclaves",

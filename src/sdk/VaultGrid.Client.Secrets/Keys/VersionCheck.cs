@@ -31,7 +31,7 @@ internal static class VersionCheck
         var behind = statements.Count(said =>
             ShareStatement.Parse(said.Statement.Span).Is(out var statement, out _) && statement.Certified.Version.Number < version.Number
         );
-        var few = $"{devices.Count} holders state it now, and {f + 1} must";
+        var few = $"{devices.Count} holders state it now, and {f + 1} must; if the others are lost, restore the key";
         return devices.Count + behind == statements.Count
             ? new Refusal(RefusalCode.GridUnavailable, $"the key's version can't be verified yet: {few}")
             : Proves(few) with

@@ -21,10 +21,10 @@ internal static class AdoptedPayments
         var isDisplaced = mayDisplace && stored.State == PaymentState.Unknown;
 
         // Adopting one payout frees the batch's other ids, which the same stranger may have paid.
-        if (isDisplaced && stored.Batch?.Carrier is not null)
+        if (isDisplaced && stored.Batch is { Carrier: not null } batch)
             return new Refusal(
                 RefusalCode.WalletConflict,
-                $"'{stored.Id}' shares a transaction with its batch: run 'vaultgrid wallet batch cancel --give-up', then repeat this"
+                $"'{stored.Id}' is in a batch: run 'vaultgrid wallet batch cancel {stored.Account} {batch.Id} --give-up', then repeat this"
             );
 
         var why = stored switch
