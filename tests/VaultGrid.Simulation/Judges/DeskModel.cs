@@ -57,6 +57,10 @@ internal sealed class DeskModel(Scene scene, Desk desk)
         // A gap's filler is signed under the permit of a payment behind it, and within the fee which that one has offered for it.
         if (ProgressJudge.IsBehindFiller(one) && OpenOfSameAccount(one).Any(MayHoldFillerUp))
             return true;
+
+        // A speed-up that the wallet has accepted still needs its signature.
+        if (one is { Told: Cause.Freeze, SpedUpTo: > 0 } && MayBeTrue(Cause.Freeze, one, World.Now))
+            return true;
         if (one.IsSigned && !one.MayBeUnderpriced)
             return one.Told == Cause.Funds && MayBeTrue(Cause.Funds, one, World.Now);
         if (MayBeTrue(Cause.Freeze, one, World.Now) || (one.Told == Cause.Keeper && (IsNodeAway || MayHaveLostKeeper(one))))
