@@ -59,7 +59,7 @@ internal sealed class ApprovedPerformance(IGrainFactory grains, NodeRoute routin
         CancellationToken cancellationToken
     )
     {
-        var routes = new RoutedCall(grains, cluster);
+        var routes = new RoutedCall(grains, cluster) { ChangedKey = (request as ChangePolicyRequest)?.Key };
         var route = await routes.RouteAsync(nodes => routing.For(request, nodes), cancellationToken);
         if (first is { } wanted)
             route = route.Remove(wanted).Insert(0, wanted);

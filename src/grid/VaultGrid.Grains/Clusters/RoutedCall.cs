@@ -9,6 +9,9 @@ internal sealed class RoutedCall(IGrainFactory grains, ClusterId cluster)
     /// <summary>The way to each node; null for the plain one.</summary>
     public Func<NodeId, IEnclavePort>? Reach { get; init; }
 
+    /// <summary>The key whose policy the call changes, if it does.</summary>
+    public Hash256? ChangedKey { get; init; }
+
     private IClusterGrain Cluster => grains.GetGrain<IClusterGrain>(cluster.ToString());
 
     /// <summary>The nodes to try, by the last check; where that knows of none, by what the nodes say now.</summary>
@@ -31,6 +34,10 @@ internal sealed class RoutedCall(IGrainFactory grains, ClusterId cluster)
         Refusal? telling = null;
         foreach (var node in route)
         {
+            // A node that was passed over may have just taken a competing change. One that missed it would take this, and never agree.
+            if (telling is not null && ChangedKey is { } key && !await BringUpToDateAsync(node, key, cancellationToken))
+                continue;
+
             var outcome = await (Reach?.Invoke(node) ?? grains.Enclave(node)).AskAsync(call, cancellationToken);
             if (outcome.Is(out var answer, out var refusal))
                 return new Served<TAnswer>(node, answer);
@@ -62,6 +69,12 @@ internal sealed class RoutedCall(IGrainFactory grains, ClusterId cluster)
     /// </summary>
     public static bool IsPassedOver(RefusalCode code) =>
         code.IsNodeLocal() || code.Cause() == RefusalCause.Limit || code == RefusalCode.EnclaveFault;
+
+    private async Task<bool> BringUpToDateAsync(NodeId node, Hash256 key, CancellationToken cancellationToken)
+    {
+        await grains.GetGrain<ISynchronisationGrain>(cluster.ToString()).SynchroniseAsync(cancellationToken);
+        return !NodeRoute.Outdated((await Cluster.GetNodesAsync(cancellationToken)).Nodes).Contains((node, key));
+    }
 }
 
 /// <summary>An answer, and the node that gave it.</summary>
