@@ -59,7 +59,7 @@ internal sealed class ApprovedPerformance(IGrainFactory grains, NodeRoute routin
         CancellationToken cancellationToken
     )
     {
-        var routes = new RoutedCall(grains, cluster) { ChangedKey = (request as ChangePolicyRequest)?.Key };
+        var routes = new RoutedCall(grains, cluster) { Change = request as ChangePolicyRequest };
         var route = await routes.RouteAsync(nodes => routing.For(request, nodes), cancellationToken);
         if (first is { } wanted)
             route = route.Remove(wanted).Insert(0, wanted);

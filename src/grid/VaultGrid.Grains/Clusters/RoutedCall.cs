@@ -9,8 +9,8 @@ internal sealed class RoutedCall(IGrainFactory grains, ClusterId cluster)
     /// <summary>The way to each node; null for the plain one.</summary>
     public Func<NodeId, IEnclavePort>? Reach { get; init; }
 
-    /// <summary>The key whose policy the call changes, if it does.</summary>
-    public Hash256? ChangedKey { get; init; }
+    /// <summary>The change of a policy that the call brings, if it does.</summary>
+    public ChangePolicyRequest? Change { get; init; }
 
     private IClusterGrain Cluster => grains.GetGrain<IClusterGrain>(cluster.ToString());
 
@@ -35,7 +35,7 @@ internal sealed class RoutedCall(IGrainFactory grains, ClusterId cluster)
         foreach (var node in route)
         {
             // A node that was passed over may have just taken a competing change. One that missed it would take this, and never agree.
-            if (telling is not null && ChangedKey is { } key && !await BringUpToDateAsync(node, key, cancellationToken))
+            if (telling is not null && Change is { } change && await HasMissedRivalAsync(node, change, cancellationToken))
                 continue;
 
             var outcome = await (Reach?.Invoke(node) ?? grains.Enclave(node)).AskAsync(call, cancellationToken);
@@ -70,10 +70,12 @@ internal sealed class RoutedCall(IGrainFactory grains, ClusterId cluster)
     public static bool IsPassedOver(RefusalCode code) =>
         code.IsNodeLocal() || code.Cause() == RefusalCause.Limit || code == RefusalCode.EnclaveFault;
 
-    private async Task<bool> BringUpToDateAsync(NodeId node, Hash256 key, CancellationToken cancellationToken)
+    // Statuses only: a synchronisation would let one node that hangs in it block every change.
+    private async Task<bool> HasMissedRivalAsync(NodeId node, ChangePolicyRequest change, CancellationToken cancellationToken)
     {
-        await grains.GetGrain<ISynchronisationGrain>(cluster.ToString()).SynchroniseAsync(cancellationToken);
-        return !NodeRoute.Outdated((await Cluster.GetNodesAsync(cancellationToken)).Nodes).Contains((node, key));
+        var reports = (await Cluster.GetAsync(cancellationToken)).Nodes;
+        var withoutChange = reports.RemoveAll(report => report.Keys.Any(key => key.Policy == change.NextPolicy));
+        return NodeRoute.Outdated(withoutChange).Contains((node, change.Key));
     }
 }
 

@@ -82,7 +82,7 @@ internal sealed class CopiedKeyExecutor(
 
     private async Task<Outcome<Served<Performed>>> ChangeAsync(ApprovedRequest approved, CancellationToken cancellationToken)
     {
-        var routes = new RoutedCall(grains, approved.Request.Cluster) { ChangedKey = (approved.Request as ChangePolicyRequest)?.Key };
+        var routes = new RoutedCall(grains, approved.Request.Cluster) { Change = approved.Request as ChangePolicyRequest };
         var route = await routes.RouteAsync(nodes => routing.For(approved.Request, nodes), cancellationToken);
         if (approved.Tried.Node is { } tried && route.Contains(tried))
             route = route.Remove(tried).Insert(0, tried);
