@@ -82,7 +82,7 @@ footprint: setup ## write the enclave's footprint.txt from its call graph
 
 counts: ## write the simulator's counts.txt, and list a payment's statements on PostgreSQL
 	@eng/setup quick
-	@VAULTGRID_RECORD=counts LOOP=0 eng/only VaultGrid.Grains.Tests -parallel none -explicit on -class '*.CountTests' -class '*.PostgresCountReport'
+	@VAULTGRID_RECORD=counts LOOP=0 eng/only VaultGrid.Grains.Tests -parallelMode none -explicit on -class '*.CountTests' -class '*.PostgresCountReport'
 
 picture: ## photograph an approver of the desk, as docs/approver.png
 	@eng/setup test

@@ -50,7 +50,7 @@ internal static class Trying
         var folder = Directory.CreateDirectory(results).FullName;
         var (log, report) = (Path.Combine(folder, "reached.txt"), Path.Combine(folder, "reached.xml"));
         File.Delete(log);
-        var start = new ProcessStartInfo("dotnet", [tests, "-xml", report, "-parallel", "none", .. switches])
+        var start = new ProcessStartInfo("dotnet", [tests, "-result-xml", report, "-parallelMode", "none", .. switches])
         {
             RedirectStandardOutput = true,
             RedirectStandardError = true,

@@ -18,7 +18,14 @@ internal sealed class WarmTests(string tests) : IDisposable
         process.StandardInput.WriteLine(
             string.Join(
                 '\t',
-                [$"{without}", "-noLogo", "-noColor", "-parallel", "none", .. methods.SelectMany(method => (string[])["-method", method])]
+                [
+                    $"{without}",
+                    "-noLogo",
+                    "-noColor",
+                    "-parallelMode",
+                    "none",
+                    .. methods.SelectMany(method => (string[])["-method", method]),
+                ]
             )
         );
         using var hung = new Timer(_ => process.Kill(entireProcessTree: true), null, Patience, Timeout.InfiniteTimeSpan);

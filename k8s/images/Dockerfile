@@ -1,5 +1,5 @@
 # The images of enclave, silo, relay and command line. k8s/images/build builds them; README.md beside it lists the arguments.
-ARG DOTNET=10.0
+ARG DOTNET=11.0
 ARG SDK=mcr.microsoft.com/dotnet/sdk:${DOTNET}
 ARG BASE=mcr.microsoft.com/dotnet/aspnet:${DOTNET}
 # 'compiled' if the context is a checkout, 'given' if it holds the built programs.

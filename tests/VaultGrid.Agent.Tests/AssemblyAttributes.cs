@@ -3,5 +3,5 @@ using VaultGrid.Agent.Tests;
 
 [assembly: AssemblyFixture(typeof(PatientSilos))]
 [assembly: AssemblyFixture(typeof(AgentGrid))]
-[assembly: CollectionBehavior(DisableTestParallelization = true)]
+[assembly: Xunit.v3.Parallelization(Mode = Xunit.Sdk.ParallelMode.None)]
 [assembly: SupportedOSPlatform("linux")]

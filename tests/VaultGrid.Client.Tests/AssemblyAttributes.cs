@@ -3,5 +3,5 @@ using VaultGrid.Client.Tests;
 
 [assembly: AssemblyFixture(typeof(PatientSilos))]
 [assembly: AssemblyFixture(typeof(KeyGrid))]
-[assembly: CollectionBehavior(DisableTestParallelization = true)]
+[assembly: Xunit.v3.Parallelization(Mode = Xunit.Sdk.ParallelMode.None)]
 [assembly: SupportedOSPlatform("linux")]

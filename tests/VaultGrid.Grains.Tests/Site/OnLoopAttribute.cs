@@ -24,7 +24,7 @@ internal sealed class OnLoopAttribute : BeforeAfterTestAttribute, ITraitAttribut
     {
         if (!Loop.IsOn)
             return;
-        Assert.True(_running is null, "The loop takes one test at a time: add -parallel none.");
+        Assert.True(_running is null, "The loop takes one test at a time: add -parallelMode none.");
         _running = new LoopLease();
     }
 

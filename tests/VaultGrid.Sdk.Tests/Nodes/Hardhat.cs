@@ -7,11 +7,8 @@ internal sealed class Hardhat(string fork, ulong chainId) : IAsyncDisposable
 {
     private static readonly string Folder = Repository.PathOf("eng", "hardhat");
 
-    // Where eng/setup puts a Node.js, if the machine's is too old for Hardhat.
-    private static readonly string NewerNode = Repository.PathOf(".build", "node", "bin", "node");
-
     private readonly Process _process = Process.Start(
-        new ProcessStartInfo(File.Exists(NewerNode) ? NewerNode : "node", [Path.Combine(Folder, "serve.mjs"), "0", fork, $"{chainId}"])
+        new ProcessStartInfo("node", [Path.Combine(Folder, "serve.mjs"), "0", fork, $"{chainId}"])
         {
             RedirectStandardInput = true,
             RedirectStandardOutput = true,

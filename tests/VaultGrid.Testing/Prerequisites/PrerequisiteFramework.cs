@@ -7,7 +7,8 @@ namespace VaultGrid.Testing;
 /// <summary>xUnit, with its results passed through a <see cref="PrerequisiteSink"/>. Every test project uses it.</summary>
 public sealed class PrerequisiteFramework : XunitTestFramework
 {
-    protected override ITestFrameworkExecutor CreateExecutor(Assembly assembly) => new Executor(new XunitTestAssembly(assembly));
+    protected override ITestFrameworkExecutor CreateExecutor(Assembly assembly) =>
+        new Executor(new XunitTestAssembly(assembly, configFilePath: null));
 
     private sealed class Executor(IXunitTestAssembly assembly) : XunitTestFrameworkExecutor(assembly)
     {

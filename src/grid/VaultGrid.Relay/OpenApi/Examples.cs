@@ -75,7 +75,7 @@ internal sealed class Examples(IDictionary<string, IOpenApiSchema> components)
             from path in document.Paths.Values
             from operation in path.Operations!.Values
             from content in new[] { operation.RequestBody?.Content, operation.Responses!["200"].Content }
-            from body in content?.Values ?? []
+            from OpenApiMediaType body in content?.Values ?? []
             select body;
         foreach (var body in bodies)
             body.Example = examples.Of(body.Schema!, owner: "", member: "");

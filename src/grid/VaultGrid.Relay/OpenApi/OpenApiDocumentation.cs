@@ -84,9 +84,9 @@ internal static class OpenApiDocumentation
             RequestBody = new OpenApiRequestBody
             {
                 Required = true,
-                Content = new Dictionary<string, OpenApiMediaType>
+                Content = new Dictionary<string, IOpenApiMediaType>
                 {
-                    ["application/json"] = new() { Schema = new OpenApiSchemaReference(nameof(GridEvent), document) },
+                    ["application/json"] = new OpenApiMediaType { Schema = new OpenApiSchemaReference(nameof(GridEvent), document) },
                 },
             },
             Responses = new() { ["2XX"] = new OpenApiResponse { Description = "It arrived. After any other answer it is sent again." } },

@@ -18,7 +18,6 @@ public static class DatabaseOutages
         var probe = new NpgsqlConnectionStringBuilder(connection)
         {
             Pooling = false,
-            Multiplexing = false,
             HostRecheckSeconds = 0,
             Timeout = ProbeSeconds,
         }.ConnectionString;

@@ -53,7 +53,8 @@ public static class ServerPreflight
 
             step = "settings";
             await using var server = build();
-            server.Services.GetService<IStartupValidator>()?.Validate();
+            foreach (var validator in server.Services.GetServices<IAsyncStartupValidator>())
+                await validator.ValidateAsync(cancellationToken);
             checks.Add(PreflightCheck.Ok(step, "they are valid, and the files that they name are readable"));
 
             if (server.Services.GetService<RelayTls>() is { } tls)

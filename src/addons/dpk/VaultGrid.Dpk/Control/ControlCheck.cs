@@ -1,7 +1,8 @@
 using System.Net;
 using DnsClient;
-using DnsClient.Protocol;
 using VaultGrid.Client;
+using AddressRecord = DnsClient.Protocol.AddressRecord;
+using TxtRecord = DnsClient.Protocol.TxtRecord;
 
 namespace VaultGrid.Dpk;
 

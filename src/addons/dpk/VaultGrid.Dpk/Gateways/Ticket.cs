@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using Hpke = VaultGrid.Crypto.Hpke;
 
 namespace VaultGrid.Dpk;
 
