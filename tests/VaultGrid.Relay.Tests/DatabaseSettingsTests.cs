@@ -7,6 +7,13 @@ namespace VaultGrid.Relay.Tests;
 /// <summary>Pools, and the preflight's verdicts on servers that a test can't start: old, remote, or with another time.</summary>
 public sealed class DatabaseSettingsTests
 {
+    [Fact]
+    public void Settings_of_Npgsqls_former_multiplexing_are_ignored()
+    {
+        var settings = DatabaseConnection.ForSilo("Host=db;multiplexing=true;Write Coalescing Buffer Threshold Bytes=9;Password='a;b'");
+        Assert.Equal(("db", "a;b"), (settings.Host, settings.Password));
+    }
+
     [Theory]
     [InlineData("Host=db", 10)]
     [InlineData("Host=db;Maximum Pool Size=100", 100)]

@@ -1,3 +1,4 @@
+using System.Data.Common;
 using System.Runtime.InteropServices;
 using Npgsql;
 
@@ -40,7 +41,16 @@ internal static class DatabaseConnection
     }
 
     public static NpgsqlConnectionStringBuilder Parse(string connection) =>
-        DatabaseUrl.IsUrl(connection) ? DatabaseUrl.Parse(connection) : new(connection);
+        DatabaseUrl.IsUrl(connection) ? DatabaseUrl.Parse(connection) : new(WithoutMultiplexing(connection));
+
+    // Npgsql refuses these keywords since version 11, but settings of earlier releases may have them.
+    private static string WithoutMultiplexing(string connection)
+    {
+        var settings = new DbConnectionStringBuilder { ConnectionString = connection };
+        string[] retired = ["Multiplexing", "Write Coalescing Buffer Threshold Bytes", "WriteCoalescingBufferThresholdBytes"];
+        Array.ForEach(retired, keyword => settings.Remove(keyword));
+        return settings.ConnectionString;
+    }
 
     private static NpgsqlConnectionStringBuilder WithDefaults(string connection, int pool, string wantedHost)
     {
