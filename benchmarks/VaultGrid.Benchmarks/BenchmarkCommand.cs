@@ -90,7 +90,7 @@ internal static class BenchmarkCommand
         }
         catch (Exception failure) when (failure is LocalGridException or BenchmarkException)
         {
-            await Console.Error.WriteLineAsync($"benchmarks: error: {failure.Message}");
+            await Console.Error.WriteLineAsync($"benchmarks: error: {failure.Message}", CancellationToken.None);
             return 1;
         }
     }

@@ -52,12 +52,12 @@ internal static class LoadCommand
         }
         catch (Exception usage) when (usage is UsageException or OptionsValidationException)
         {
-            await Console.Error.WriteLineAsync($"vaultgrid-load: error: {usage.Message}");
+            await Console.Error.WriteLineAsync($"vaultgrid-load: error: {usage.Message}", CancellationToken.None);
             return 2;
         }
         catch (Exception failure) when (failure is LocalGridException or LoadException or IOException or UnauthorizedAccessException)
         {
-            await Console.Error.WriteLineAsync($"vaultgrid-load: error: {failure.Message}");
+            await Console.Error.WriteLineAsync($"vaultgrid-load: error: {failure.Message}", CancellationToken.None);
             return 1;
         }
     }

@@ -29,7 +29,7 @@ internal sealed class SideProcess(string version, Process process) : IAsyncDispo
     public async ValueTask DisposeAsync()
     {
         process.StandardInput.BaseStream.Close();
-        await Task.WhenAny(process.WaitForExitAsync(), Task.Delay(Patience));
+        await process.WaitForExitAsync().WaitAsync(Patience).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         process.Kill(entireProcessTree: true);
         process.Dispose();
     }

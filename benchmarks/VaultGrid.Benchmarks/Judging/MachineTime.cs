@@ -26,7 +26,7 @@ internal readonly record struct MachineTime(double All, double Busy, double Own)
         var working = work();
         do
         {
-            await Task.WhenAny(working, Task.Delay(TimeSpan.FromSeconds(1)));
+            await working.WaitAsync(TimeSpan.FromSeconds(1)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             readings.Add(Read(Environment.ProcessId));
         } while (!working.IsCompleted);
         await working;

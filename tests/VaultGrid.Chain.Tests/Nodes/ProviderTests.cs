@@ -97,7 +97,7 @@ public sealed class ProviderTests(AnvilFixture anvil) : EvmTest(anvil)
         Nodes[0].Reset();
 
         var next = client.HeightAsync();
-        await Task.WhenAny(next, Task.Delay(200));
+        await Task.Delay(200);
         Assert.Equal(0, Nodes[0].CountOf("eth_blockNumber"));
         time.Advance(TimeSpan.FromSeconds(1));
         await next.Value().WaitAsync(Patience);

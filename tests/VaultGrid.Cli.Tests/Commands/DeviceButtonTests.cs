@@ -18,8 +18,11 @@ public sealed class DeviceButtonTests
         }
 
         var pressed = DeviceButton.IsPressedAsync(line, TimeSpan.FromMinutes(1), default);
-        for (var held = 50; await Task.WhenAny(pressed, Task.Delay(held)) != pressed; held *= 2)
+        for (var held = 50; !pressed.IsCompleted; held *= 2)
+        {
+            await Task.Delay(held);
             line.Set(!line.IsHigh);
+        }
 
         Assert.True(await pressed);
         File.Delete(line.Path);

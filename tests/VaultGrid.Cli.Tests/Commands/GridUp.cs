@@ -50,7 +50,7 @@ internal sealed class GridUp : IAsyncDisposable
         {
             text.AppendLine(line);
             if (line == "}")
-                return new GridUp(process) { Document = JsonDocument.Parse(text.ToString()).RootElement };
+                return new GridUp(process) { Document = JsonElement.Parse(text.ToString()) };
         }
 
         throw new InvalidOperationException($"The grid did not come up: {await process.StandardError.ReadToEndAsync(patience.Token)}");

@@ -28,8 +28,7 @@ internal sealed class Desk(LocalVaultGrid grid) : IDisposable
     }
 
     /// <summary>The document that a command answers.</summary>
-    public async Task<JsonElement> AskAsync(string command) =>
-        JsonDocument.Parse(await RunAsync($"vaultgrid {command} --json")).RootElement;
+    public async Task<JsonElement> AskAsync(string command) => JsonElement.Parse(await RunAsync($"vaultgrid {command} --json"));
 
     /// <summary>Places a file, and gives its name.</summary>
     public string Place(string name, byte[] content)
@@ -72,14 +71,12 @@ internal sealed class Desk(LocalVaultGrid grid) : IDisposable
     public async Task<JsonElement> AskRestAsync()
     {
         var id = await RunAsync($"sed 's/.*\"requestId\":\"\\([^\"]*\\)\".*/\\1/' request-{_requests}.json");
-        return JsonDocument
-            .Parse(
-                await RunAsync(
-                    "curl -sS --fail --cacert \"$VAULTGRID_AUTHORITIES\" --cert \"$VAULTGRID_CLIENT_CERT\" --key \"$VAULTGRID_CLIENT_KEY\" --pass \"$(cat \"$VAULTGRID_PASSPHRASE_FILE\")\" "
-                        + $"\"$VAULTGRID_GRID/v1/requests/{id.Trim()}\""
-                )
+        return JsonElement.Parse(
+            await RunAsync(
+                "curl -sS --fail --cacert \"$VAULTGRID_AUTHORITIES\" --cert \"$VAULTGRID_CLIENT_CERT\" --key \"$VAULTGRID_CLIENT_KEY\" --pass \"$(cat \"$VAULTGRID_PASSPHRASE_FILE\")\" "
+                    + $"\"$VAULTGRID_GRID/v1/requests/{id.Trim()}\""
             )
-            .RootElement;
+        );
     }
 
     public void Dispose() => Directory.Delete(_folder, recursive: true);

@@ -16,7 +16,7 @@ public sealed class TallyTests
         {
             var (tally, weights) = DrawTally(random, parts);
             var now = random.Next(Seconds);
-            var peak = (ulong)weights[now..].Max();
+            var peak = (ulong)weights.Skip(now).Max();
 
             Assert.Equal<UInt256?>(UInt256.Zero, tally.Room(peak, parts, At(now)));
             Assert.Equal<UInt256?>(5, tally.From(At(now)).Room(peak + 5, parts, At(now)));

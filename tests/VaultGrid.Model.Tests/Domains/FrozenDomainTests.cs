@@ -18,7 +18,7 @@ public sealed class FrozenDomainTests
     [Fact]
     public async Task Documents_written_once_still_count_and_open()
     {
-        var vector = JsonDocument.Parse(File.ReadAllText(Path.Combine(Folder, "vector.json"))).RootElement;
+        var vector = JsonElement.Parse(File.ReadAllText(Path.Combine(Folder, "vector.json")));
         var authorities = TrustedAuthorities.Restore(Bytes(vector, "authorities")).Value;
         var certificates = new CertificateCache();
         var verifier = new TrustVerifier(authorities, _ => null, certificates);

@@ -30,8 +30,8 @@ internal sealed class Dice(ulong seed)
 
     public void Fill(Span<byte> bytes)
     {
-        foreach (ref var one in bytes)
-            one = (byte)Next();
+        for (var i = 0; i < bytes.Length; i++)
+            bytes[i] = (byte)Next();
     }
 
     private static ulong Mix(ulong value)

@@ -78,7 +78,7 @@ internal sealed class SimulateCommand : RootCommand
     {
         List<ListedLife> lives = [.. Choose(given)];
         var seeds = given.GetValue(_seeds) is null ? "" : $", from seed {lives[0].Plan.Seed}";
-        await Console.Error.WriteLineAsync($"lives to run: {lives.Count}{seeds}");
+        await Console.Error.WriteLineAsync($"lives to run: {lives.Count}{seeds}", CancellationToken.None);
         var run = new Exploration(Console.Out, given.GetValue(_shrink) ?? 1, interruption)
         {
             Hunted = given.GetValue(_hunt) is { } name ? KnownFailure(name) : null,

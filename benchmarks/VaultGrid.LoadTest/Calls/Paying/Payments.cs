@@ -34,7 +34,8 @@ internal sealed class Payments(LoadTarget target, WalletAccountStatus account, P
         var balance = settings.ChainNode is { } node ? await PayeeBalance.ReadAsync(node, account, preview, cancellationToken) : null;
         await Console.Error.WriteLineAsync(
             $"at most {most} payments of {preview.Amount} {preview.Asset} from '{account.Name}' to {preview.To}, "
-                + $"each with a fee of at most {preview.FeeCeiling} {preview.Coin}; their ids begin with {template.Id}"
+                + $"each with a fee of at most {preview.FeeCeiling} {preview.Coin}; their ids begin with {template.Id}",
+            cancellationToken
         );
         return new Payments(target, account, template, balance);
     }

@@ -38,7 +38,7 @@ internal static class MessageText
             else if (rune.Value == '\n')
                 escaped.Append(@"\n");
             else if (IsSeen(rune) && (rune.IsAscii || !asciiOnly))
-                escaped.Append(rune.ToString());
+                escaped.Append(rune);
             else
                 escaped.Append(CultureInfo.InvariantCulture, $"\\u{{{rune.Value:X}}}");
         }

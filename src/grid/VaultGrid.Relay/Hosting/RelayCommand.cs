@@ -60,7 +60,7 @@ internal static class RelayCommand
         }
         catch (Exception failure) when (ServerProgram.Sentence(failure) is { } sentence)
         {
-            await Console.Error.WriteLineAsync($"vaultgrid-relay: error: {sentence}");
+            await Console.Error.WriteLineAsync($"vaultgrid-relay: error: {sentence}", CancellationToken.None);
             return 1;
         }
     }

@@ -30,7 +30,7 @@ public static class ServerPreflight
             async (parsed, cancel) =>
             {
                 var report = new PreflightReport(await CheckAsync(() => build(parsed), checkStorage, isTold, cancel));
-                await Console.Out.WriteLineAsync(parsed.GetValue(json) ? report.ToJson() : report.ToText());
+                await Console.Out.WriteLineAsync(parsed.GetValue(json) ? report.ToJson() : report.ToText(), CancellationToken.None);
                 return report.ExitCode;
             }
         );

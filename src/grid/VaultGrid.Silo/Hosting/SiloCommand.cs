@@ -56,7 +56,7 @@ internal static class SiloCommand
         }
         catch (Exception failure) when (ServerProgram.Sentence(failure, IsTold) is { } sentence)
         {
-            await Console.Error.WriteLineAsync($"vaultgrid-silo: error: {sentence}");
+            await Console.Error.WriteLineAsync($"vaultgrid-silo: error: {sentence}", CancellationToken.None);
             return 1;
         }
     }

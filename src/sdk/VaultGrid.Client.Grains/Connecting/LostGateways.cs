@@ -14,7 +14,7 @@ internal sealed class LostGateways(TimeProvider time) : IClusterConnectionStatus
     {
         var lost = _lost.Task;
         var call = context.Invoke();
-        if (await Task.WhenAny(call, lost) == lost && await Task.WhenAny(call, Task.Delay(Grace, time)) != call)
+        if (await Task.WhenAny(call, lost) == lost && !await EndsInGraceAsync(call))
         {
             // What becomes of it is nobody's concern any more, not even as a fault that nobody looked at.
             _ = call.ContinueWith(
@@ -41,4 +41,10 @@ internal sealed class LostGateways(TimeProvider time) : IClusterConnectionStatus
     }
 
     private static TaskCompletionSource New() => new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    private async Task<bool> EndsInGraceAsync(Task call)
+    {
+        await call.WaitAsync(Grace, time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        return call.IsCompleted;
+    }
 }

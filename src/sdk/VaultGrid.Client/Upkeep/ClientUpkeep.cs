@@ -110,7 +110,12 @@ internal sealed class ClientUpkeep
         // Silent sites must not use up the time that a call has at its own.
         var limit = TimeSpan.FromTicks(Math.Min(_options.SiteTimeout.Ticks / 2, _options.ConnectTimeout.Ticks));
         var (fetches, asked) = (_fetches.ToArray(), _refreshed);
-        _heard = Task.WhenAny(Task.Run(() => HearEnoughAsync(fetches, asked)), Task.Delay(limit, _time));
+        _heard = HearWithinLimitAsync();
+
+        async Task HearWithinLimitAsync() =>
+            await Task.Run(() => HearEnoughAsync(fetches, asked))
+                .WaitAsync(limit, _time)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
     // A revoked relay answers first if it can, and a short run would end before any other site has. So the refresh counts only once more

@@ -193,7 +193,10 @@ public static class PlatformCommands
             using var monitor = new PlatformMonitor(home);
             await using var server = new PlatformServer(home, key, new TcpListener(IPEndPoint.Parse(home.Settings.Listen)), monitor.Count);
             await using var monitoring = await monitor.StartAsync(server, options);
-            await Console.Error.WriteLineAsync($"vaultgrid-relay: the platform '{home.Card.Name}' listens on {home.Settings.Listen}");
+            await Console.Error.WriteLineAsync(
+                $"vaultgrid-relay: the platform '{home.Card.Name}' listens on {home.Settings.Listen}",
+                CancellationToken.None
+            );
             await Task.Delay(Timeout.Infinite, stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             return "";
         }
@@ -237,9 +240,12 @@ public static class PlatformCommands
                 }
 
                 if (outcome.Is(out var text, out var refusal))
-                    await given.InvocationConfiguration.Output.WriteAsync(text);
+                    await given.InvocationConfiguration.Output.WriteAsync(text, CancellationToken.None);
                 else
-                    await given.InvocationConfiguration.Error.WriteLineAsync($"vaultgrid-relay: error: {refusal.Detail}");
+                    await given.InvocationConfiguration.Error.WriteLineAsync(
+                        $"vaultgrid-relay: error: {refusal.Detail}",
+                        CancellationToken.None
+                    );
                 return refusal is null ? 0
                     : refusal.Code == RefusalCode.InputMalformed ? 2
                     : 1;

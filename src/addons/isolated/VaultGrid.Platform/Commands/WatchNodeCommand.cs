@@ -33,7 +33,7 @@ public static class WatchNodeCommand
         await using var monitor = await watcher.StartAsync(options);
         if (monitor is null)
             return new Refusal(RefusalCode.InputMalformed, "--monitor IP:PORT or --collector URL is needed");
-        await Console.Error.WriteLineAsync($"vaultgrid-relay: watching {report}");
+        await Console.Error.WriteLineAsync($"vaultgrid-relay: watching {report}", CancellationToken.None);
         await Task.Delay(Timeout.Infinite, stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         return "";
     }

@@ -124,7 +124,7 @@ public sealed class PlatformServer : IAsyncDisposable
         }
         catch (Exception failed) when (failed is SqliteException or IOException or UnauthorizedAccessException)
         {
-            await Console.Error.WriteLineAsync($"vaultgrid-relay: error: {failed.Message}");
+            await Console.Error.WriteLineAsync($"vaultgrid-relay: error: {failed.Message}", CancellationToken.None);
             return new Refusal(RefusalCode.GridUnavailable, "the platform can't use its own files");
         }
     }
