@@ -15,7 +15,8 @@ internal static class P256
     // The platform takes private keys as arrays: this one is pinned, so the collector leaves no copies behind, and is wiped at once.
     public static bool TryImport(SecretBytes scalar, Func<ECParameters, bool> import)
     {
-        if (scalar.Length != ScalarLength)
+        // The platform itself accepts numbers above the group's order.
+        if (!P256Curve.IsScalar(scalar))
             return false;
         var d = GC.AllocateUninitializedArray<byte>(ScalarLength, pinned: true);
         try
