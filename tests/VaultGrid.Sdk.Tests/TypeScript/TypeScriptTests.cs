@@ -138,7 +138,7 @@ public sealed class TypeScriptTests(WalletGrid grid, InstalledPackage package) :
             Cancel
         );
         var tools = Path.Combine(InstalledPackage.Source, "node_modules");
-        string[] options = ["--strict", "--module", "nodenext", "--target", "es2023", "--typeRoots", $"{tools}/@types", "--types", "node"];
+        string[] options = ["--strict", "--module", "nodenext", "--target", "es2025", "--typeRoots", $"{tools}/@types", "--types", "node"];
         await InstalledPackage.RunAsync(package.Folder, [$"{tools}/.bin/tsc", .. options, .. more, file]);
     }
 
