@@ -7,10 +7,10 @@
 import crypto from "node:crypto";
 import { readFileSync } from "node:fs";
 import { extname } from "node:path";
-import { bls12_381 } from "@noble/curves/bls12-381";
-import { ed25519, ristretto255 } from "@noble/curves/ed25519";
-import { p256 } from "@noble/curves/nist";
-import { secp256k1 } from "@noble/curves/secp256k1";
+import { bls12_381 } from "@noble/curves/bls12-381.js";
+import { ed25519, ristretto255 } from "@noble/curves/ed25519.js";
+import { p256 } from "@noble/curves/nist.js";
+import { secp256k1 } from "@noble/curves/secp256k1.js";
 import { encodeBase58 } from "ethers";
 
 function check(condition, problem) {

@@ -1,8 +1,8 @@
 // The tunnels and signed nonces of src/addons/isolated/VaultGrid.Tunnels/SPEC.md, written again with noble. Prints tests/vectors/tunnel.json.
-import { xsalsa20poly1305 } from '@noble/ciphers/salsa';
-import { ed25519, x25519 } from '@noble/curves/ed25519';
-import { hkdf } from '@noble/hashes/hkdf';
-import { sha256 } from '@noble/hashes/sha2';
+import { xsalsa20poly1305 } from '@noble/ciphers/salsa.js';
+import { ed25519, x25519 } from '@noble/curves/ed25519.js';
+import { hkdf } from '@noble/hashes/hkdf.js';
+import { sha256 } from '@noble/hashes/sha2.js';
 
 const join = (...parts) => Buffer.concat(parts.map((part) => Buffer.from(part)));
 const int = (bytes, value) => Buffer.from(value.toString(16).padStart(2 * bytes, '0'), 'hex');

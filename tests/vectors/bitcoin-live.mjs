@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import * as btc from '@scure/btc-signer';
 import { HDKey } from '@scure/bip32';
-import { sha256 } from '@noble/hashes/sha2';
-import { bytesToHex } from '@noble/hashes/utils';
+import { sha256 } from '@noble/hashes/sha2.js';
+import { bytesToHex } from '@noble/hashes/utils.js';
 import { Random } from './random.mjs';
 
 const hardened = 0x80000000;
@@ -44,7 +44,7 @@ function spend(random) {
   const account = new Account(random);
   const version = random.pick([0, 2]);
   const transaction = new btc.Transaction({ PSBTVersion: version, version: 2, lockTime: random.below(900000), allowUnknownOutputs: true });
-  const [keys, ids] = [[], []];
+  const keys = [];
   let left = 0n;
   for (let inputs = 1 + random.below(5); inputs > 0; inputs--) {
     const { key, payment, origin } = account.at(random.below(2), random.below(random.pick([4, 1000])));
@@ -55,9 +55,9 @@ function spend(random) {
     for (let other = 0; other < index; other++) previous.addOutput({ script: payment.script, amount: 1000n });
     previous.addOutput({ script: payment.script, amount });
     const proof = account.purpose === 86 && random.below(2) ? {} : { nonWitnessUtxo: previous.unsignedTx };
-    ids.push(sha256(sha256(previous.unsignedTx)).reverse());
+    const txid = sha256(sha256(previous.unsignedTx)).reverse();
     transaction.addInput({
-      txid: ids.at(-1), index, sequence: random.pick([0xffffffff, 0xfffffffd, 0]), ...proof, ...origin,
+      txid, index, sequence: random.pick([0xffffffff, 0xfffffffd, 0]), ...proof, ...origin,
       ...(account.purpose === 44 ? {} : { witnessUtxo: { script: payment.script, amount } }),
       ...(account.purpose === 49 ? { redeemScript: payment.redeemScript } : {}),
       ...(random.below(4) ? {} : { sighashType: 1 }),
@@ -84,9 +84,7 @@ function spend(random) {
     left -= amount;
   }
 
-  // The library writes the previous ids of version 2 backwards: BIP-370's vectors have them as transactions do.
   const psbt = Buffer.from(transaction.toPSBT(version));
-  if (version === 2) for (const id of ids) psbt.set(id.slice().reverse(), psbt.indexOf(id));
   keys.forEach((key, input) => transaction.signIdx(key, input, [0, 1], new Uint8Array(32)));
   transaction.finalize();
   return {

@@ -1,8 +1,8 @@
 import * as bitcoin from 'bitcoinjs-lib';
 import * as ecc from '@bitcoinerlab/secp256k1';
 import { bech32, bech32m } from 'bech32';
-import { secp256k1 } from '@noble/curves/secp256k1';
-import { bytesToHex } from '@noble/hashes/utils';
+import { secp256k1 } from '@noble/curves/secp256k1.js';
+import { bytesToHex, hexToBytes } from '@noble/hashes/utils.js';
 import { Random, throwawayKey } from './random.mjs';
 
 bitcoin.initEccLib(ecc);
@@ -13,7 +13,7 @@ const networks = { mainnet: bitcoin.networks.bitcoin, testnet: bitcoin.networks.
 export function bitcoinAddresses() {
   const random = new Random('bitcoin addresses');
   return Array.from({ length: 60 }, () => {
-    const pubkey = Buffer.from(secp256k1.getPublicKey(throwawayKey(random).slice(2), true));
+    const pubkey = Buffer.from(secp256k1.getPublicKey(hexToBytes(throwawayKey(random).slice(2)), true));
     const of = (payment, name) => payment({ pubkey, internalPubkey: pubkey.subarray(1), network: networks[name] }).address;
     const p2wpkh = ({ pubkey, network }) => bitcoin.payments.p2wpkh({ pubkey, network });
     const p2tr = ({ internalPubkey, network }) => bitcoin.payments.p2tr({ internalPubkey, network });

@@ -1,8 +1,8 @@
 // Answers random cases while a test runs: one JSON array on standard input, one on standard output. What each case asks for is in `ask`.
 import { readFileSync } from 'node:fs';
-import { bls12_381 as bls } from '@noble/curves/bls12-381';
-import { secp256k1_hasher } from '@noble/curves/secp256k1';
-import { bytesToHex, hexToBytes } from '@noble/hashes/utils';
+import { bls12_381 as bls } from '@noble/curves/bls12-381.js';
+import { secp256k1_hasher } from '@noble/curves/secp256k1.js';
+import { bytesToHex, hexToBytes } from '@noble/hashes/utils.js';
 
 const groups = { G1: bls.G1, G2: bls.G2 };
 const hex = (bytes) => '0x' + bytesToHex(bytes);

@@ -1,9 +1,9 @@
 // BLS12-381 by @noble/curves: multiples, hashes to both groups and to secp256k1, pairings, encodings good and bad, signatures, keys.
-import { bls12_381 as bls } from '@noble/curves/bls12-381';
-import { secp256k1_hasher } from '@noble/curves/secp256k1';
-import { expand, extract } from '@noble/hashes/hkdf';
-import { sha256 } from '@noble/hashes/sha2';
-import { bytesToHex, concatBytes, utf8ToBytes } from '@noble/hashes/utils';
+import { bls12_381 as bls } from '@noble/curves/bls12-381.js';
+import { secp256k1_hasher } from '@noble/curves/secp256k1.js';
+import { expand, extract } from '@noble/hashes/hkdf.js';
+import { sha256 } from '@noble/hashes/sha2.js';
+import { bytesToHex, concatBytes, utf8ToBytes } from '@noble/hashes/utils.js';
 import { Random } from './random.mjs';
 
 const G1 = bls.G1.Point;
@@ -11,6 +11,7 @@ const G2 = bls.G2.Point;
 const order = bls.fields.Fr.ORDER;
 const hex = (bytes) => '0x' + bytesToHex(bytes);
 const point = (p) => hex(p.toBytes(true));
+const secret = (k) => bls.fields.Fr.toBytes(k);
 const scalarHex = (k) => '0x' + k.toString(16).padStart(64, '0');
 
 const signatureTag = 'BLS_SIG_BLS12381G2_XMD:SHA-256_SSWU_RO_POP_';
@@ -78,7 +79,7 @@ export function blsEncodings() {
   for (const [group, Point, length] of [['G1', G1, 48], ['G2', G2, 96]]) {
     const accepted = (bytes) => {
       try {
-        Point.fromHex(bytes).assertValidity();
+        Point.fromBytes(bytes).assertValidity();
         return true;
       } catch {
         return false;
@@ -104,8 +105,8 @@ export function blsSignatures() {
   return Array.from({ length: 100 }, (_, i) => {
     const key = scalar(random);
     const message = random.bytes(i < 40 ? i : random.below(300));
-    const publicKey = signatures.getPublicKey(key);
-    const sign = (bytes, tag) => signatures.sign(signatures.hash(bytes, tag), key);
+    const publicKey = signatures.getPublicKey(secret(key));
+    const sign = (bytes, tag) => signatures.sign(signatures.hash(bytes, tag), secret(key));
     return {
       key: scalarHex(key),
       message: hex(message),
@@ -139,14 +140,14 @@ export function blsShares() {
     while (indexes.size < coefficients.length) indexes.add(random.below(4) ? BigInt(1 + random.below(20)) : scalar(random));
     const shares = [...indexes].map((x) => {
       const share = coefficients.reduceRight((sum, c) => (sum * x + c) % order, 0n);
-      return { index: scalarHex(x), key: scalarHex(share), signature: point(signatures.sign(hashed, share)) };
+      return { index: scalarHex(x), key: scalarHex(share), signature: point(signatures.sign(hashed, secret(share))) };
     });
     return {
       coefficients: coefficients.map(scalarHex),
       message: hex(message),
       shares,
-      publicKey: point(signatures.getPublicKey(coefficients[0])),
-      signature: point(signatures.sign(hashed, coefficients[0])),
+      publicKey: point(signatures.getPublicKey(secret(coefficients[0]))),
+      signature: point(signatures.sign(hashed, secret(coefficients[0]))),
     };
   });
 }

@@ -1,8 +1,8 @@
 import * as ethers from 'ethers';
 import * as viem from 'viem';
 import { privateKeyToAccount } from 'viem/accounts';
-import { secp256k1 } from '@noble/curves/secp256k1';
-import { bytesToHex } from '@noble/hashes/utils';
+import { secp256k1 } from '@noble/curves/secp256k1.js';
+import { bytesToHex } from '@noble/hashes/utils.js';
 import { Random, throwawayKey } from './random.mjs';
 import { same } from './agreement.mjs';
 
@@ -10,7 +10,7 @@ export function addresses() {
   const random = new Random('addresses');
   return [...Array(200).keys()].map(() => {
     const key = throwawayKey(random);
-    const publicKey = '0x' + bytesToHex(secp256k1.getPublicKey(key.slice(2), true));
+    const publicKey = '0x' + bytesToHex(secp256k1.getPublicKey(ethers.getBytes(key), true));
     return { publicKey, address: same(ethers.computeAddress(publicKey), privateKeyToAccount(key).address) };
   });
 }

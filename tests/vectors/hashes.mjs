@@ -1,6 +1,6 @@
-import { keccak_256 } from '@noble/hashes/sha3';
-import { ripemd160 as ripemd } from '@noble/hashes/legacy';
-import { bytesToHex } from '@noble/hashes/utils';
+import { keccak_256 } from '@noble/hashes/sha3.js';
+import { ripemd160 as ripemd } from '@noble/hashes/legacy.js';
+import { bytesToHex } from '@noble/hashes/utils.js';
 import * as ethers from 'ethers';
 import { Random } from './random.mjs';
 import { same } from './agreement.mjs';

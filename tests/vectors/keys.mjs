@@ -1,8 +1,8 @@
 import { HDKey } from '@scure/bip32';
 import * as bip39lib from '@scure/bip39';
-import { wordlist } from '@scure/bip39/wordlists/english';
-import { secp256k1, schnorr } from '@noble/curves/secp256k1';
-import { bytesToHex } from '@noble/hashes/utils';
+import { wordlist } from '@scure/bip39/wordlists/english.js';
+import { secp256k1, schnorr } from '@noble/curves/secp256k1.js';
+import { bytesToHex } from '@noble/hashes/utils.js';
 import * as ecc from '@bitcoinerlab/secp256k1';
 import * as bitcoin from 'bitcoinjs-lib';
 import * as ethers from 'ethers';
@@ -82,7 +82,7 @@ export function bip39() {
 // RFC 6979 nonces, low s, recovery id (bit 0: the parity of R).
 export function ecdsa() {
   const random = new Random('ecdsa');
-  const order = secp256k1.CURVE.n;
+  const order = secp256k1.Point.Fn.ORDER;
   const word = (n) => '0x' + n.toString(16).padStart(64, '0');
   const keys = [word(1n), word(2n), word(order - 1n)];
   // None at or above the order: there RFC 6979 reduces the digest for its nonce and libsecp256k1 does not (a case of chance 2^-127).
@@ -90,13 +90,14 @@ export function ecdsa() {
   const pairs = keys.flatMap((key) => digests.map((digest) => ({ key, digest })));
   for (let i = 0; i < 150; i++) pairs.push({ key: throwawayKey(random), digest: throwawayKey(random) });
   return pairs.map(({ key, digest }) => {
-    const signature = secp256k1.sign(digest.slice(2), key.slice(2), { lowS: true, prehash: false });
+    const signed = secp256k1.sign(bytes(digest), bytes(key), { lowS: true, prehash: false, format: 'recovered' });
+    const signature = secp256k1.Signature.fromBytes(signed, 'recovered');
     const other = new ethers.SigningKey(key).sign(digest);
     return {
       key,
       digest,
-      publicKey: hex(secp256k1.getPublicKey(key.slice(2), true)),
-      uncompressed: hex(secp256k1.getPublicKey(key.slice(2), false)),
+      publicKey: hex(secp256k1.getPublicKey(bytes(key), true)),
+      uncompressed: hex(secp256k1.getPublicKey(bytes(key), false)),
       r: same(word(signature.r), other.r),
       s: same(word(signature.s), other.s),
       recoveryId: same(signature.recovery, other.yParity),

@@ -1,7 +1,7 @@
 // A deterministic stream of pseudo-random bytes: SHA-256 over a label and a counter. The same label gives the same vectors, always.
-import { secp256k1 } from '@noble/curves/secp256k1';
-import { sha256 } from '@noble/hashes/sha2';
-import { bytesToHex, concatBytes, utf8ToBytes } from '@noble/hashes/utils';
+import { secp256k1 } from '@noble/curves/secp256k1.js';
+import { sha256 } from '@noble/hashes/sha2.js';
+import { bytesToHex, concatBytes, utf8ToBytes } from '@noble/hashes/utils.js';
 
 export class Random {
   #seed;
@@ -54,6 +54,6 @@ export class Random {
 export function throwawayKey(random) {
   for (;;) {
     const key = random.hex(32);
-    if (BigInt(key) > 0n && BigInt(key) < secp256k1.CURVE.n) return key;
+    if (BigInt(key) > 0n && BigInt(key) < secp256k1.Point.Fn.ORDER) return key;
   }
 }

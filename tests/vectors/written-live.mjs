@@ -22,6 +22,12 @@ const bigints = [
 const spellings = (value) => bigints.map((spell) => JSON.stringify(value, (_, part) => (typeof part === 'bigint' ? spell(part) : part)));
 const call = (method, params) => JSON.stringify({ jsonrpc: '2.0', id: 1, method, params });
 
+// viem's hashTypedData refuses a type's name with a space or a letter beyond ASCII. Its parts take any name.
+function hashByViem({ domain, types, primaryType, message }) {
+  const ofDomain = viem.hashDomain({ domain, types: { EIP712Domain: viem.getTypesForEIP712Domain({ domain }) } });
+  return viem.keccak256(viem.concat(['0x1901', ofDomain, viem.hashStruct({ data: message, primaryType, types })]));
+}
+
 const answers = {
   transaction: async () => {
     const transport = viem.custom({ request: ({ method }) => Promise.reject(new Error(`no node answers ${method}`)) }, { retryCount: 0 });
@@ -53,7 +59,7 @@ const answers = {
     const data = { domain, types, primaryType, message };
     const [text] = spellings(data);
     return {
-      digest: same(ethers.TypedDataEncoder.hash(domain, types, message), viem.hashTypedData(data)),
+      digest: same(ethers.TypedDataEncoder.hash(domain, types, message), hashByViem(data)),
       texts: [
         ...spellings(data),
         ...spellings({ account, ...data }),

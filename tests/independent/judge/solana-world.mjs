@@ -1,6 +1,6 @@
 // Solana's runtime in LiteSVM, with a key's accounts, its clients and strangers. `run` makes up for where LiteSVM differs from the chain.
 import { createHash } from "node:crypto";
-import { ed25519 } from "@noble/curves/ed25519";
+import { ed25519 } from "@noble/curves/ed25519.js";
 import * as system from "@solana-program/system";
 import * as token from "@solana-program/token";
 import * as kit from "@solana/kit";

@@ -1,6 +1,6 @@
 // Dkls/SPEC.md: the links and one signature of three signers.
 import { createHash, createHmac } from "node:crypto";
-import { RistrettoPoint } from "@noble/curves/ed25519";
+import { ristretto255_hasher } from "@noble/curves/ed25519.js";
 import { bytes } from "../check.mjs";
 import { generator, given, groups, hedged, join, range, say, seededKey, sha256, tagged, u32 } from "./groups.mjs";
 
@@ -29,13 +29,13 @@ const peersOf = (signer) => signers.filter((peer) => peer !== signer);
 const eachPair = (run) => signers.forEach((signer) => peersOf(signer).forEach((peer) => run(signer, peer)));
 
 function link(session, pair) {
-  const map = (p, c, d, point) => RistrettoPoint.hashToCurve(F(H("map", session, p, d), c, point.toBytes(), 64));
+  const map = (p, c, d, point) => ristretto255_hasher.deriveToCurve(F(H("map", session, p, d), c, point.toBytes(), 64));
   const sides = pair.map((signer, p) => {
     const y = ristretto.reduce(signer.draw(session, "y", 64));
     const delta = signer.draw(session, "delta", 16);
     const P = range(COLUMNS).map((c) => {
       const [r, d] = [ristretto.reduce(signer.draw(session, "r", 64, c)), bit(delta, c)];
-      const other = RistrettoPoint.hashToCurve(signer.draw(session, "p", 64, c));
+      const other = ristretto255_hasher.deriveToCurve(signer.draw(session, "p", 64, c));
       const chosen = ristretto.point(r).subtract(map(p, c, d, other));
       return d === 0 ? [chosen, other] : [other, chosen];
     });

@@ -1,6 +1,6 @@
 // Frost/SPEC.md and RFC 9591: one signature of three signers.
-import { expand_message_xmd } from "@noble/curves/abstract/hash-to-curve";
-import { sha256 as nobleSha256 } from "@noble/hashes/sha2";
+import { expand_message_xmd } from "@noble/curves/abstract/hash-to-curve.js";
+import { sha256 as nobleSha256 } from "@noble/hashes/sha2.js";
 import { bytes } from "../check.mjs";
 import { verifiers } from "../schemes.mjs";
 import { generator, given, groups, join, say, seededKey, sha256, sha512, sized } from "./groups.mjs";

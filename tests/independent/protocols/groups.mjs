@@ -2,9 +2,9 @@
 // it plays all parties at once, checks nothing, and keeps no secret.
 import { createHash, hkdfSync } from "node:crypto";
 import { readFileSync } from "node:fs";
-import { ed25519, ristretto255 } from "@noble/curves/ed25519";
-import { p256 } from "@noble/curves/nist";
-import { secp256k1 } from "@noble/curves/secp256k1";
+import { ed25519, ristretto255 } from "@noble/curves/ed25519.js";
+import { p256 } from "@noble/curves/nist.js";
+import { secp256k1 } from "@noble/curves/secp256k1.js";
 
 export const given = JSON.parse(readFileSync(0, "utf8"));
 
