@@ -25,6 +25,7 @@ internal sealed class OverdueJudge(Desk desk, Withdrawals withdrawals)
         DemandAsync(one.Id, ["payments"], async () =>
             (await desk.Grid.Wallet.GetPaymentAsync(one.Account.Name, one.Id, default)).Is(out var payment, out _)
             && payment.State is PaymentStates.Unsigned or PaymentStates.Signed or PaymentStates.Sent
+            && (Causes.Of(payment) != Cause.Freeze || World.Now - since > LongestWaitForPeople)
             && World.Clock.GetUtcNow() - payment.Ordered >= World.Now - since
         );
 

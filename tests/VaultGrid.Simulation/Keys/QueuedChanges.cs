@@ -83,6 +83,14 @@ internal sealed class QueuedChanges(KeptKey key, Estate estate)
     {
         if (open.Refusal?.Code != RefusalCode.StateStale.Name())
             return open.Refusal?.Detail.Contains("somebody must execute", StringComparison.Ordinal) is true;
+
+        // A failover can take a change off the key's list and leave its request. Then the grid can't tell its successor of its end.
+        if (estate.HasForgotten && _filed.Find(one => one.Next.Hash() == next.Predecessor) is { Next: not null } basis)
+        {
+            if ((await Grid.GetRequestAsync(basis.Id, default)).Is(out var ahead, out _) && ahead.State == "refused")
+                return true;
+        }
+
         var (inForce, _) = await key.DescribeAsync(estate.Home);
         return estate.Judge.Restores > 0 && next.Predecessor != inForce.Hash();
     }
