@@ -49,6 +49,9 @@ internal sealed class DailyTotal(Estate estate, decimal limit)
         claim.IsSigned = true;
         var signed = _claims.Where(one => one.IsSigned && World.Now - one.Asked < TimeSpan.FromDays(1)).Sum(one => one.Amount);
         var newStarts = estate.Judge.Restores + estate.HolderChanges.Count(time => World.Now - time < LongestCount);
+
+        // Two holders have counted each payment, and both must be gone before it is forgotten.
+        newStarts += estate.Setup.IsShared ? estate.Replaced / 2 : 0;
         if (signed > limit * (1 + newStarts))
             World.Break(Promise.TotalHolds, $"{signed} were signed in a day, under a total of {limit}");
         else if (signed > limit)
