@@ -23,7 +23,7 @@ internal sealed partial class ProgressJudge(Business business)
             ? long.Parse(filler.Groups["nonce"].Value, CultureInfo.InvariantCulture)
             : null;
 
-    /// <summary>Needs no lull: only a node that then goes away or lies, or fees that fell meanwhile, excuse a nonce taken in vain.</summary>
+    /// <summary>Needs no lull: only a node that then goes away or lies, or fees that fell, excuse a nonce taken in vain.</summary>
     public void CheckNonces()
     {
         var isNodeAway = !business.Desk.Estate.Enclaves.All(node => node is { IsUp: true, Liar: null });
