@@ -72,6 +72,16 @@ public sealed class QuorumTests(AnvilFixture anvil) : EvmTest(anvil)
     }
 
     [Fact]
+    public async Task A_node_that_answers_from_the_state_of_a_block_it_is_adding_is_asked_again()
+    {
+        var client = await ThroughAsync(2);
+
+        // The node is a payment ahead twice: when asked about "latest", and about the newest block by its number.
+        Nodes[0].Lie("eth_getTransactionCount", nonce => Nodes[0].CountOf("eth_getTransactionCount") <= 2 ? "0x1" : nonce);
+        Assert.Equal(0UL, await client.NonceAsync(Payer).Value());
+    }
+
+    [Fact]
     public async Task A_node_that_hangs_holds_nobody_up()
     {
         var client = await ThroughAsync(3, settings => settings.Timeout = TimeSpan.FromHours(1));

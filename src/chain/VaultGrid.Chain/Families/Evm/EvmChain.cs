@@ -190,11 +190,17 @@ public sealed partial class EvmChain : IDisposable
     )
         where T : notnull
     {
-        var answer = await _nodes.AgreeAsync(node => StateOfAsync(node, at, question), identity, cancellationToken);
+        var answer = await AskAtAsync(at);
         if (answer.Refusal?.Code != RefusalCode.ChainDisputed || at.Number is not null || at == BlockTag.Pending)
             return answer;
         if (!(await _nodes.HeightAsync(node => HeightOfAsync(node, at), cancellationToken)).Is(out var height, out var refusal))
             return refusal;
-        return await _nodes.AgreeAsync(node => StateOfAsync(node, BlockTag.At(height), question), identity, cancellationToken);
+
+        // A node that is adding a block may answer for its newest one from the state after it. Afterwards that block has its own state.
+        answer = await AskAtAsync(BlockTag.At(height));
+        return answer.Refusal?.Code == RefusalCode.ChainDisputed ? await AskAtAsync(BlockTag.At(height)) : answer;
+
+        Task<Outcome<T>> AskAtAsync(BlockTag block) =>
+            _nodes.AgreeAsync(node => StateOfAsync(node, block, question), identity, cancellationToken);
     }
 }
