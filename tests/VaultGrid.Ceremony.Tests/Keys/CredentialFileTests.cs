@@ -40,6 +40,7 @@ public sealed class CredentialFileTests : IDisposable
             Rsa + "openssl rsa -in key -traditional",
             Rsa + "openssl rsa -in key -traditional -outform der",
             Ec + "openssl ec -in key -outform der",
+            Ec + "openssl ec -in key -no_public",
             Ec + Pkcs8 + "-nocrypt -outform der",
             Ec + Pkcs12 + "-passout pass:",
             Ec + Certified + @"echo '0 is how this note begins' | cat - cert key | sed 's/^/  /; s/$/\r/' | iconv -t UTF-16",
@@ -108,6 +109,17 @@ public sealed class CredentialFileTests : IDisposable
             .Value;
         Open(file, passphrase).Value.Dispose();
         Assert.Equal(RefusalCode.StoreSealed, Open(file, [(byte)'g', 0, 0xFD, (byte)'n']).Refusal?.Code);
+    }
+
+    [Theory, InlineData("nistP256"), InlineData("secp256k1")]
+    public void A_key_whose_scalar_is_damaged_is_refused(string curve)
+    {
+        using var key = ECDsa.Create(ECCurve.CreateFromFriendlyName(curve));
+        var der = key.ExportPkcs8PrivateKey();
+        der[der.IndexOf(key.ExportParameters(includePrivateParameters: true).D) + 20] ^= 1;
+
+        using var file = CredentialFile.Of(der, "file").Value;
+        Assert.Contains("doesn't match its public key", Open(file, []).Refusal?.Detail, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -125,14 +125,20 @@ public sealed class CredentialFile : IDisposable
 
     /// <summary>Opens its first private key.</summary>
     /// <returns>
-    /// An <see cref="ECDsa"/> or <see cref="RSA"/> of the caller's own; <c>input.malformed</c>: there is none; <c>input.unsupported</c>:
-    /// its encryption isn't read, or it is of another kind; <c>store.sealed</c>: the passphrase is wrong or missing.
+    /// An <see cref="ECDsa"/> or <see cref="RSA"/> of the caller's own; <c>input.malformed</c>: there is none, or it is damaged;
+    /// <c>input.unsupported</c>: its encryption isn't read, or it is of another kind; <c>store.sealed</c>: the passphrase is wrong or
+    /// missing.
     /// </returns>
     public Outcome<AsymmetricAlgorithm> OpenKey()
     {
         if (Key is not { } part)
             return Named(new Refusal(RefusalCode.InputMalformed, "it holds no private key in PEM, DER or PKCS#12"));
-        return KeyDecryption.Open(part, Passphrase).Is(out var key, out var refusal) ? key : Named(refusal);
+        if (!KeyDecryption.Open(part, Passphrase).Is(out var key, out var refusal))
+            return Named(refusal);
+        if (key is not ECDsa pair || HalvesMatch(pair))
+            return key;
+        key.Dispose();
+        return Named(new Refusal(RefusalCode.InputMalformed, "the private key doesn't match its public key: it is damaged, use a backup"));
     }
 
     /// <summary>A refusal that names this file as the one at fault.</summary>
@@ -150,6 +156,20 @@ public sealed class CredentialFile : IDisposable
     }
 
     private static Refusal TooLarge(string name) => new(RefusalCode.InputTooLarge, $"{name} has more than {Limit} bytes");
+
+    // The platform imports both halves unchecked, so a damaged scalar would pass for another key.
+    private static bool HalvesMatch(ECDsa pair)
+    {
+        try
+        {
+            var probe = "key pair check"u8;
+            return pair.VerifyData(probe, pair.SignData(probe, HashAlgorithmName.SHA256), HashAlgorithmName.SHA256);
+        }
+        catch (CryptographicException)
+        {
+            return false;
+        }
+    }
 
     private Outcome<CredentialFile> Whole(bool isWhole, string fault)
     {
