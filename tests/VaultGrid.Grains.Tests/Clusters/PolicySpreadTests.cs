@@ -139,6 +139,20 @@ public sealed class PolicySpreadTests
     }
 
     [Fact]
+    public async Task Competing_change_does_not_begin_at_a_node_that_missed_the_winner()
+    {
+        await using var site = await StartAsync();
+        var (winner, loser) = (site.Policy.Next(), site.Policy.Next() with { Quorum = 1 });
+        await site.AskAsync(One, site.Admins.Approved(site.Admins.ChangePolicy(site.Key, site.Policy, winner), winner.ToUtf8()));
+
+        // Any call that loses an answer reports this, and the other node then comes first.
+        await site.Grains.GetGrain<IClusterGrain>(VaultSite.Cluster.ToString()).ReportDownAsync(One, Cancellation);
+
+        Assert.NotNull((await site.ExecuteAsync(site.Admins.ChangePolicy(site.Key, site.Policy, loser), loser.ToUtf8())).Refusal);
+        Assert.Null((await site.Grid.SynchroniseAsync(VaultSite.Cluster, Cancellation)).Refusal);
+    }
+
+    [Fact]
     public async Task Cluster_that_missed_a_policy_of_a_dealt_key_learns_it_from_the_other()
     {
         await using var site = await VaultSite.StartWithDealtKeyAsync(2, null, NoChecks);

@@ -34,8 +34,8 @@ internal sealed class RoutedCall(IGrainFactory grains, ClusterId cluster)
         Refusal? telling = null;
         foreach (var node in route)
         {
-            // A node that was passed over may have just taken a competing change. One that missed it would take this, and never agree.
-            if (telling is not null && Change is { } change && await HasMissedRivalAsync(node, change, cancellationToken))
+            // Another node may have taken a competing change since the last check. One that missed it would take this, and never agree.
+            if (Change is { } change && await HasMissedRivalAsync(node, change, cancellationToken))
                 continue;
 
             var outcome = await (Reach?.Invoke(node) ?? grains.Enclave(node)).AskAsync(call, cancellationToken);
