@@ -48,10 +48,10 @@ internal sealed class DailyTotal(Estate estate, decimal limit)
     {
         claim.IsSigned = true;
         var signed = _claims.Where(one => one.IsSigned && World.Now - one.Asked < TimeSpan.FromDays(1)).Sum(one => one.Amount);
-        var newStarts = estate.Judge.Restores + estate.HolderChanges.Count(time => World.Now - time < LongestCount);
+        var newStarts = estate.Judge.Restores + estate.HolderChanges.Count(IsWithinCount);
 
         // Two holders have counted each payment, and both must be gone before it is forgotten.
-        newStarts += estate.Setup.IsShared ? estate.Replaced / 2 : 0;
+        newStarts += estate.Setup.IsShared ? estate.Replacements.Count(IsWithinCount) / 2 : 0;
         if (signed > limit * (1 + newStarts))
             World.Break(Promise.TotalHolds, $"{signed} were signed in a day, under a total of {limit}");
         else if (signed > limit)
@@ -85,6 +85,8 @@ internal sealed class DailyTotal(Estate estate, decimal limit)
             : Promise.TotalIsPaid;
         World.Break(promise, $"{what}, although it would leave {Left} of {limit}");
     }
+
+    private bool IsWithinCount(TimeSpan time) => World.Now - time < LongestCount;
 
     private IEnumerable<Claim> Recent(TimeSpan since) => _claims.Where(claim => !(claim.Ended < since - LongestCount));
 

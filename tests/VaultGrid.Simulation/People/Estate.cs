@@ -52,8 +52,10 @@ internal sealed class Estate
     /// <summary>How often clients have needed new pins: after a cluster began with no member left, or a restore lost a policy.</summary>
     public int PinResets { get; set; }
 
-    /// <summary>How many machines have taken a lost one's place.</summary>
-    public int Replaced { get; set; }
+    /// <summary>When machines have taken a lost one's place.</summary>
+    public List<TimeSpan> Replacements { get; } = [];
+
+    public int Replaced => Replacements.Count;
 
     /// <summary>When holders were to leave, by a resharing or by the restore of a cluster key.</summary>
     public List<TimeSpan> HolderChanges { get; } = [];

@@ -19,7 +19,8 @@ internal sealed class NodeReplacing(Estate estate, Site site)
         foreach (var enclave in site.Enclaves.Where(estate.Lost.Contains))
         {
             estate.Lost.Remove(enclave);
-            estate.Replaced += estate.Devices.ContainsKey(enclave.Node) ? 1 : 0;
+            if (estate.Devices.ContainsKey(enclave.Node))
+                estate.Replacements.Add(estate.World.Now);
             estate.World.Reach(Mark.NodeReplaced, estate.Devices.ContainsKey(enclave.Node));
             enclave.Wipe();
             enclave.Start();
