@@ -14,13 +14,14 @@ internal sealed class RoutedCall(IGrainFactory grains, ClusterId cluster)
 
     private IClusterGrain Cluster => grains.GetGrain<IClusterGrain>(cluster.ToString());
 
-    /// <summary>The nodes to try, by the last check; where that knows of none, by what the nodes say now.</summary>
+    /// <summary>The nodes to try, by the last check; for a change, or where that knows of none, by what the nodes say now.</summary>
     public async Task<ImmutableArray<NodeId>> RouteAsync(
         Func<ImmutableArray<NodeReport>, ImmutableArray<NodeId>> choose,
         CancellationToken cancellationToken
     )
     {
-        var known = choose((await Cluster.GetNodesAsync(cancellationToken)).Nodes);
+        // Competing changes must meet at one node, and the last check may have another one first.
+        var known = Change is null ? choose((await Cluster.GetNodesAsync(cancellationToken)).Nodes) : [];
         return known.IsEmpty ? choose((await Cluster.GetAsync(cancellationToken)).Nodes) : known;
     }
 
@@ -34,8 +35,8 @@ internal sealed class RoutedCall(IGrainFactory grains, ClusterId cluster)
         Refusal? telling = null;
         foreach (var node in route)
         {
-            // Another node may have taken a competing change since the last check. One that missed it would take this, and never agree.
-            if (Change is { } change && await HasMissedRivalAsync(node, change, cancellationToken))
+            // A node that was passed over may have just taken a competing change. One that missed it would take this, and never agree.
+            if (telling is not null && Change is { } change && await HasMissedRivalAsync(node, change, cancellationToken))
                 continue;
 
             var outcome = await (Reach?.Invoke(node) ?? grains.Enclave(node)).AskAsync(call, cancellationToken);
