@@ -12,7 +12,7 @@ namespace VaultGrid.Mistakes;
 internal sealed class MistakeRunner : IMessageSink
 {
     private static readonly System.Reflection.Assembly Tests = typeof(MistakeRunner).Assembly;
-    private static readonly TestAssemblyConfiguration Settings = new() { ParallelizeTestCollections = false };
+    private static readonly TestAssemblyConfiguration Settings = new() { ParallelMode = ParallelMode.None };
 
     private string? _running;
     private string? _failure;
@@ -81,7 +81,7 @@ internal sealed class MistakeRunner : IMessageSink
     }
 
     /// <summary>The project with only those of its fixtures that some classes need.</summary>
-    private sealed class AssemblyFor(Type[] classes) : XunitTestAssembly(Tests), IXunitTestAssembly
+    private sealed class AssemblyFor(Type[] classes) : XunitTestAssembly(Tests, configFilePath: null, assemblyName: null), IXunitTestAssembly
     {
         /// <summary>The project's fixtures that the classes' constructors take.</summary>
         public Type[] Grids => [.. AssemblyFixtureTypes.Intersect(Parameters)];
@@ -121,9 +121,10 @@ internal sealed class MistakeRunner : IMessageSink
                 cases,
                 context.ExplicitOption,
                 context.MessageBus,
-                DefaultTestCaseOrderer.Instance,
                 context.Aggregator.Clone(),
                 context.CancellationTokenSource,
+                context.ParallelMode,
+                context.Scheduler,
                 Started
             );
         }
