@@ -81,7 +81,9 @@ internal sealed class MistakeRunner : IMessageSink
     }
 
     /// <summary>The project with only those of its fixtures that some classes need.</summary>
-    private sealed class AssemblyFor(Type[] classes) : XunitTestAssembly(Tests, configFilePath: null, assemblyName: null), IXunitTestAssembly
+    private sealed class AssemblyFor(Type[] classes)
+        : XunitTestAssembly(Tests, configFilePath: null, assemblyName: null),
+            IXunitTestAssembly
     {
         /// <summary>The project's fixtures that the classes' constructors take.</summary>
         public Type[] Grids => [.. AssemblyFixtureTypes.Intersect(Parameters)];
