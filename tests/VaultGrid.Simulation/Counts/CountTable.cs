@@ -14,9 +14,6 @@ internal static class CountTable
     private const double Noise = 0.6;
     private const double NoiseOfSizes = 0.03;
 
-    // A size near zero is a busy minute less an idle one, and moves with the lengths of their random signatures.
-    private const double NoiseOfSmallSizes = 4;
-
     public static IEnumerable<string> Totals(string title, IReadOnlyList<Cost> costs) =>
         [.. Head(title, costs), .. Measure.All.Select(measure => Row(measure.Name, costs.Select(cost => cost.Of(measure))))];
 
@@ -36,7 +33,7 @@ internal static class CountTable
         return from cell in before.Keys.Union(now.Keys)
             let was = before.GetValueOrDefault(cell)
             let isSize = Measure.All.Any(measure => measure.IsSize && measure.Name == cell.Row)
-            where Math.Abs(now.GetValueOrDefault(cell) - was) > (isSize ? NoiseOfSmallSizes + (NoiseOfSizes * Math.Abs(was)) : Noise)
+            where Math.Abs(now.GetValueOrDefault(cell) - was) > Noise + (isSize ? NoiseOfSizes * Math.Abs(was) : 0)
             select $"{cell.Title}, {cell.Column}: {was} → {now.GetValueOrDefault(cell)} {cell.Row}";
     }
 
