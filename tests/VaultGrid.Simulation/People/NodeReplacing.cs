@@ -19,9 +19,10 @@ internal sealed class NodeReplacing(Estate estate, Site site)
         foreach (var enclave in site.Enclaves.Where(estate.Lost.Contains))
         {
             estate.Lost.Remove(enclave);
-            if (estate.Devices.ContainsKey(enclave.Node))
+            var hadDevice = estate.Devices.ContainsKey(enclave.Node);
+            if (hadDevice)
                 estate.Replacements.Add(estate.World.Now);
-            estate.World.Reach(Mark.NodeReplaced, estate.Devices.ContainsKey(enclave.Node));
+            estate.World.Reach(Mark.NodeReplaced, hadDevice);
             enclave.Wipe();
             enclave.Start();
         }
