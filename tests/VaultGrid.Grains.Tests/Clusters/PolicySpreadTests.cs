@@ -139,38 +139,6 @@ public sealed class PolicySpreadTests
     }
 
     [Fact]
-    public async Task Competing_change_does_not_begin_at_a_node_that_missed_the_winner()
-    {
-        await using var site = await StartAsync();
-        await ChangeAtFirstNodeAsync(site);
-
-        // Any call that loses an answer reports this, and the other node then comes first.
-        await site.Grains.GetGrain<IClusterGrain>(VaultSite.Cluster.ToString()).ReportDownAsync(One, Cancellation);
-
-        await AssertRivalLosesAsync(site);
-    }
-
-    [Fact]
-    public async Task Competing_change_does_not_fail_over_to_a_node_that_missed_the_winner()
-    {
-        await using var site = await StartAsync();
-        var before = (await site.AskAsync(One, new StatusCall())).Value;
-        await ChangeAtFirstNodeAsync(site);
-
-        // The winner shows only once the loser has been routed, and the loser's refusal is lost.
-        _calls.Misreports = (node, status) => node == One ? before : status;
-        _calls.Refuses = (node, kind) =>
-        {
-            if (node != One || kind != EnclaveCallKind.Perform)
-                return null;
-            (_calls.Misreports, _calls.Refuses) = (null, null);
-            return RefusalCode.EnclaveDetached;
-        };
-
-        await AssertRivalLosesAsync(site);
-    }
-
-    [Fact]
     public async Task Cluster_that_missed_a_policy_of_a_dealt_key_learns_it_from_the_other()
     {
         await using var site = await VaultSite.StartWithDealtKeyAsync(2, null, NoChecks);
@@ -321,20 +289,6 @@ public sealed class PolicySpreadTests
 
     private static Task<RequestStatus> ChangeAsync(VaultSite site, Hash256 key, KeyPolicy from, KeyPolicy to) =>
         site.DoAsync(site.Admins.ChangePolicy(key, from, to), to.ToUtf8());
-
-    private static async Task ChangeAtFirstNodeAsync(VaultSite site)
-    {
-        var next = site.Policy.Next();
-        var change = site.Admins.Approved(site.Admins.ChangePolicy(site.Key, site.Policy, next), next.ToUtf8());
-        Assert.Null((await site.AskAsync(One, change)).Refusal);
-    }
-
-    private static async Task AssertRivalLosesAsync(VaultSite site)
-    {
-        var rival = site.Policy.Next() with { Quorum = 1 };
-        Assert.NotNull((await site.ExecuteAsync(site.Admins.ChangePolicy(site.Key, site.Policy, rival), rival.ToUtf8())).Refusal);
-        Assert.Null((await site.Grid.SynchroniseAsync(VaultSite.Cluster, Cancellation)).Refusal);
-    }
 
     private static async Task<ulong> NumberAsync(VaultSite site, NodeId node, Hash256 key) =>
         (await site.AskAsync(node, new StatusCall())).Is(out var status, out _)

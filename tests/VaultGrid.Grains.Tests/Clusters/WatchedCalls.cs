@@ -12,6 +12,9 @@ internal sealed class WatchedCalls
     /// <summary>The refusal that is answered in place of a call; null lets it pass.</summary>
     public Func<NodeId, EnclaveCallKind, RefusalCode?>? Refuses { get; set; }
 
+    /// <summary>What a call waits for on its way to the enclave; null lets it pass.</summary>
+    public Func<NodeId, EnclaveCallKind, Task?>? Delays { get; set; }
+
     /// <summary>Changes what a node says of itself.</summary>
     public Func<NodeId, EnclaveStatus, EnclaveStatus>? Misreports { get; set; }
 
@@ -32,6 +35,8 @@ internal sealed class WatchedCalls
         {
             if (owner.Refuses?.Invoke(node, kind) is { } code)
                 return new Refusal(code, "not now");
+            if (owner.Delays?.Invoke(node, kind) is { } delay)
+                await delay;
             var answer = await inner.CallAsync(kind, body, cancellationToken);
             owner.Passed.Enqueue((node, kind, body.Length + (answer.Is(out var said, out _) ? said.Length : 0)));
             if (kind == EnclaveCallKind.Status && owner.Misreports is { } change && answer.Refusal is null)

@@ -11,4 +11,8 @@ public interface IEnclaveGrain : IGrainWithStringKey
     /// </summary>
     [Alias("call")]
     Task<Answer<EnclaveReply>> CallAsync(EnclaveMessage message, CancellationToken cancellationToken);
+
+    /// <summary>Brings witnesses to the step that waits for them, if one does. Waits for that no longer than for a status.</summary>
+    [Alias("finish-step")]
+    Task FinishStepAsync(CancellationToken cancellationToken);
 }

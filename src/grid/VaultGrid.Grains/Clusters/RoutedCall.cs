@@ -20,9 +20,10 @@ internal sealed class RoutedCall(IGrainFactory grains, ClusterId cluster)
         CancellationToken cancellationToken
     )
     {
-        // Competing changes must meet at one node, and the last check may have another one first.
-        var known = Change is null ? choose((await Cluster.GetNodesAsync(cancellationToken)).Nodes) : [];
-        return known.IsEmpty ? choose((await Cluster.GetAsync(cancellationToken)).Nodes) : known;
+        // Simultaneous changes must meet at one node, and the last check may have another one first.
+        if (Change is null && choose((await Cluster.GetNodesAsync(cancellationToken)).Nodes) is { IsEmpty: false } known)
+            return known;
+        return choose((await Cluster.GetAsync(cancellationToken)).Nodes);
     }
 
     public async Task<Outcome<Served<TAnswer>>> AskAsync<TAnswer>(
@@ -35,8 +36,8 @@ internal sealed class RoutedCall(IGrainFactory grains, ClusterId cluster)
         Refusal? telling = null;
         foreach (var node in route)
         {
-            // A node that was passed over may have just taken a competing change. One that missed it would take this, and never agree.
-            if (telling is not null && Change is { } change && await HasMissedRivalAsync(node, change, cancellationToken))
+            // Another node may have taken a competing change. One that missed it would take this, and never agree.
+            if (Change is { } change && await HasMissedRivalAsync(node, change, cancellationToken))
                 continue;
 
             var outcome = await (Reach?.Invoke(node) ?? grains.Enclave(node)).AskAsync(call, cancellationToken);
@@ -74,6 +75,12 @@ internal sealed class RoutedCall(IGrainFactory grains, ClusterId cluster)
     // Statuses only: a synchronisation would let one node that hangs in it block every change.
     private async Task<bool> HasMissedRivalAsync(NodeId node, ChangePolicyRequest change, CancellationToken cancellationToken)
     {
+        // No status shows a change that waits for its witnesses.
+        var others = (await Cluster.GetNodesAsync(cancellationToken)).Nodes.Where(other =>
+            other.Node != node && other.Phase == NodeReport.Member
+        );
+        await Task.WhenAll(others.Select(other => grains.Enclave(other.Node).FinishStepAsync(cancellationToken)));
+
         var reports = (await Cluster.GetAsync(cancellationToken)).Nodes;
         var withoutChange = reports.RemoveAll(report => report.Keys.Any(key => key.Policy == change.NextPolicy));
         return NodeRoute.Outdated(withoutChange).Contains((node, change.Key));

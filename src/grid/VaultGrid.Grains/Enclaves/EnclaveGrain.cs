@@ -72,6 +72,9 @@ internal sealed partial class EnclaveGrain(
         }
     }
 
+    public Task FinishStepAsync(CancellationToken cancellationToken) =>
+        EndsWithinAsync(CarryAsync(NodeId.Parse(this.GetPrimaryKeyString())), options.Value.StatusTimeout, cancellationToken);
+
     private TimeSpan TimeoutOf(EnclaveMessage message) =>
         MayGenerateRsaKey((EnclaveCallKind)message.Kind) ? KeyGenerationTimeout : options.Value.EnclaveTimeout;
 

@@ -16,12 +16,27 @@ internal sealed class EnclaveGrainPort(IEnclaveGrain grain, NodeId node) : IEncl
             var answer = await grain.CallAsync(new EnclaveMessage((byte)kind, body), cancellationToken);
             return answer.ToOutcome().Is(out var reply, out var refusal) ? reply.Body : refusal;
         }
-        catch (Exception exception) when (exception is OrleansException or TimeoutException)
+        catch (Exception exception) when (IsDetached(exception))
         {
-            // No silo has it, or the one that had it just died: the same to the caller as a socket that nobody answers.
             return new Refusal(RefusalCode.EnclaveDetached, $"no silo reaches node {node}");
         }
     }
+
+    /// <inheritdoc cref="IEnclaveGrain.FinishStepAsync"/>
+    public async Task FinishStepAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            await grain.FinishStepAsync(cancellationToken);
+        }
+        catch (Exception exception) when (IsDetached(exception))
+        {
+            // The node's next status tells that it is down.
+        }
+    }
+
+    // No silo has it, or the one that had it just died: the same to the caller as a socket that nobody answers.
+    private static bool IsDetached(Exception exception) => exception is OrleansException or TimeoutException;
 }
 
 internal static class EnclaveDoors
