@@ -88,20 +88,22 @@ public sealed class CompetingChangeTests
         // Any call that loses an answer reports this, and the other node then comes first.
         await site.Grains.GetGrain<IClusterGrain>(VaultSite.Cluster.ToString()).ReportDownAsync(One, Cancellation);
         var rivalEnded = new TaskCompletionSource();
-        _calls.Delays = (_, kind) =>
+        var asked = new List<NodeId>();
+        _calls.Delays = (node, kind) =>
         {
             if (kind != EnclaveCallKind.Perform)
                 return null;
-            _calls.Delays = null;
-            return rivalEnded.Task;
+            asked.Add(node);
+            return asked.Count == 1 ? rivalEnded.Task : null;
         };
         var overtaken = ChangeAsync(site, site.Policy.Next());
-        await Wait.UntilAsync("the first change is on its way", () => _calls.Delays is null);
+        await Wait.UntilAsync("the first change is on its way", () => asked.Count == 1);
 
         (await ChangeAsync(site, RivalOf(site))).EnsureDone();
         rivalEnded.SetResult();
 
         Assert.Equal(RefusalCode.PolicySuperseded, (await overtaken).Code());
+        Assert.Single(asked.Distinct());
         await AssertInStepAsync(site);
     }
 
