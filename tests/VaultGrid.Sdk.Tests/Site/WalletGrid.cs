@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using Microsoft.Extensions.Hosting;
 using VaultGrid.Crypto.Bitcoin;
 
@@ -117,6 +118,20 @@ public sealed class WalletGrid : ProcessGrid, IAsyncLifetime
         else
             await Local.CreateKeyAsync(Cluster, policy, Cancel);
         return name;
+    }
+
+    /// <summary>Has the first administrator freeze an account's key.</summary>
+    public async Task<KeyFreeze> FreezeAsync(WalletAccountStatus account)
+    {
+        var admin = Local.Ceremony.Admins[0];
+        var passphrase = (await File.ReadAllTextAsync(Local.Ceremony.PassphraseFile, Cancel)).TrimEnd();
+        using var key = ECDsa.Create();
+        key.ImportFromEncryptedPem(await File.ReadAllTextAsync(admin.KeyFile, Cancel), passphrase);
+        var draft = new KeyFreeze(account.Key!.Value, new FreezeMark(Client: null, Round: 0), "the backend has leaked");
+        var signature = key.SignData(draft.Statement(), HashAlgorithmName.SHA256, DSASignatureFormat.Rfc3279DerSequence);
+        var freeze = draft with { Certificate = admin.Certificate.Der, Signature = signature };
+        await Local.Client.FreezeKeyAsync(Cluster, freeze.Key, FreezeSubmission.Of(freeze), Cancel).Must();
+        return freeze;
     }
 
     public async ValueTask DisposeAsync()

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using System.Text.Json.Serialization.Metadata;
 using VaultGrid.Model.Certificates;
 using VaultGrid.Model.Effects;
 
@@ -26,6 +27,16 @@ public sealed class TypeScriptTests(WalletGrid grid, InstalledPackage package) :
     [Fact]
     public async Task It_pays_on_anvil_and_follows_deposits() =>
         await NodeAsync("wallet.test.js", $"ACCOUNT={(await grid.OpenAsync()).Name}", $"CHAIN={grid.Local.Chain!.Url}");
+
+    [Fact]
+    public async Task It_works_with_pins_that_have_seen_a_freeze()
+    {
+        var account = await grid.OpenAsync();
+        var freeze = await grid.FreezeAsync(account);
+        var pins = GridPins.Open(grid.Local.Ceremony.PinsFile).Value.Current.WithFreezes(FreezeSet.Of([freeze]));
+        await File.WriteAllBytesAsync(Path.Combine(package.Folder, "frozen.json"), GridPins.ToUtf8(pins), Cancel);
+        await NodeAsync("freeze.test.js", $"ACCOUNT={account.Name}", $"{GridPins.Variable}=frozen.json");
+    }
 
     [Theory]
     [InlineData(KeyKind.Bip32)]
@@ -111,6 +122,8 @@ public sealed class TypeScriptTests(WalletGrid grid, InstalledPackage package) :
         {
             ["revoked"] = Convert.ToBase64String(revoked.Der.Span),
             ["authoritiesBefore"] = before,
+            ["pinsMembers"] = MembersOf(PinsJson.Default.PinSet),
+            ["clusterMembers"] = MembersOf(PinsJson.Default.ClusterPins),
             ["tokens"] = JsonSerializer.SerializeToNode(TokenBook.BuiltIn.All.Select(token => token.ToString())),
             ["codes"] = JsonSerializer.SerializeToNode(
                 Enum.GetValues<RefusalCode>().ToDictionary(code => code.Name(), code => code.IsRetriable())
@@ -126,6 +139,9 @@ public sealed class TypeScriptTests(WalletGrid grid, InstalledPackage package) :
         var manifest = JsonNode.Parse(File.ReadAllText(Path.Combine(InstalledPackage.Source, "package.json")))!;
         Assert.Equal(typeof(IWallet).Assembly.GetName().Version!.ToString(3), (string?)manifest["version"]);
     }
+
+    private static JsonNode? MembersOf(JsonTypeInfo type) =>
+        JsonSerializer.SerializeToNode(type.Properties.Where(member => member.Get is not null).Select(member => member.Name));
 
     // The first program of a page that has the name, with a name of this test's in its place.
     private async Task CompileAsync(string page, string file, string name, string own, params string[] more)

@@ -73,6 +73,12 @@ test('pins with a demand that the package cannot check are refused', async () =>
     await assert.rejects(connect({ pinsFile: 'demanding.json' }), { code: 'input.unsupported' });
 });
 
+test('of all that the command line may write into pins, only a demand on hardware is refused', () => {
+    const withEmpty = (names, known) => ({ ...Object.fromEntries(names.map((name) => [name, []])), ...known });
+    const file = withEmpty(facts.pinsMembers, { ...JSON.parse(pins), clusters: [withEmpty(facts.clusterMembers, { cluster: '1' })] });
+    assert.throws(() => new Pins(JSON.stringify(file)), { detail: "the pins have what this package can't check: tee" });
+});
+
 test('pins that tell sites apart are read', () => {
     const admins = { number: 2, hash: `0x${'2'.repeat(64)}` };
     const clusters = [{ cluster: '2', keys: [], admins, firstAdmins: `0x${'1'.repeat(64)}` }];

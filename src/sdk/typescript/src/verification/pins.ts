@@ -32,7 +32,8 @@ interface PinsFile {
     accounts: AccountPin[];
 }
 
-const fileMembers = ['v', 'firstAdmins', 'clusters', 'accounts', 'chains', 'domains'];
+// `freezes` bind those who restore a key, which this package never does. The enclaves enforce a freeze.
+const fileMembers = ['v', 'firstAdmins', 'clusters', 'accounts', 'chains', 'domains', 'freezes'];
 
 // A cluster's own `tee` binds those who seal keys to its members, which this package never does.
 // Its `firstAdmins` tells sites apart. No site is believed about a shared key's addresses in any case.
