@@ -141,7 +141,11 @@ internal sealed class SecondCallGuard(Ethereum.ChainPin pin, string directory, T
             lock (_lock)
             {
                 if (_journal.LastOrderOf(call) == call.Order)
-                    return MayBePaid(id, call, $"transaction {mined.Hash} has paid the same with that nonce; don't refund the order");
+                    return MayBePaid(
+                        id,
+                        call,
+                        $"transaction {mined.Hash} has paid this id, perhaps in other letter case; don't refund the order"
+                    );
             }
         }
 
