@@ -53,7 +53,10 @@ public sealed class CredentialFileTests : IDisposable
         using var file = Made(command + " -passout pass:ünïcode");
         AssertOpens(file, "ünïcode"u8);
         Assert.Null(file.Warning);
-        Assert.Equal(new Refusal(RefusalCode.StoreSealed, "file: it doesn't open: a wrong passphrase"), Open(file, "unicode"u8).Refusal);
+        Assert.Equal(
+            new Refusal(RefusalCode.StoreSealed, "file: it doesn't open: a wrong passphrase, or a damaged file"),
+            Open(file, "unicode"u8).Refusal
+        );
         Assert.Equal(new Refusal(RefusalCode.StoreSealed, "file: it is encrypted: its passphrase is needed"), Open(file, []).Refusal);
     }
 

@@ -13,7 +13,7 @@ internal static unsafe class KeyDecryption
 {
     public static Refusal NeedsPassphrase { get; } = new(RefusalCode.StoreSealed, "it is encrypted: its passphrase is needed");
 
-    public static Refusal WrongPassphrase { get; } = new(RefusalCode.StoreSealed, "it doesn't open: a wrong passphrase");
+    public static Refusal WrongPassphrase { get; } = new(RefusalCode.StoreSealed, "it doesn't open: a wrong passphrase, or a damaged file");
 
     private static Refusal Unsupported { get; } =
         new(
@@ -155,7 +155,10 @@ internal static unsafe class KeyDecryption
                 key.ImportPkcs8PrivateKey(bytes, out _);
         });
         return opened is null
-            ? new Refusal(RefusalCode.InputUnsupported, "the private key is damaged, or one for neither ECDSA nor RSA")
+            ? new Refusal(
+                RefusalCode.InputUnsupported,
+                "the private key is damaged, or one for neither ECDSA nor RSA; if it used to open, use a backup"
+            )
             : opened;
     }
 

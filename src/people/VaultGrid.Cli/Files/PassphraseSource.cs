@@ -23,15 +23,15 @@ internal static class PassphraseSource
     }
 
     /// <summary>Reads a file's passphrase (one newline at its end is not part of it), or asks on a terminal.</summary>
-    public static SecretBytes Read(string? file, string of) => file is not null ? FromFile(file) : Ask($"passphrase of {of}: ");
+    public static SecretBytes Read(string? file, string of) => file is not null ? FromFile(file) : Ask($"passphrase of {of}");
 
     /// <summary>Reads a passphrase for a new key; on a terminal it is asked for twice.</summary>
     public static SecretBytes ReadNew(string? file, string of)
     {
         if (file is not null)
             return FromFile(file);
-        using var first = Ask($"new passphrase of {of}: ");
-        var second = Ask("the same again: ");
+        using var first = Ask($"new passphrase of {of}");
+        var second = Ask("the same again");
         if (Same(first, second))
             return second;
         second.Dispose();
@@ -51,10 +51,13 @@ internal static class PassphraseSource
         }
     }
 
-    private static SecretBytes Ask(string prompt) =>
+    private static SecretBytes Ask(string what) =>
         Console.IsInputRedirected
-            ? throw CommandEndedException.Usage("a passphrase is needed", "give --passphrase-file; there is no terminal to ask on")
-            : Prompt(prompt) ?? throw CommandEndedException.Usage("the passphrase is empty");
+            ? throw CommandEndedException.Usage(
+                $"the {what} is needed, and there is no terminal to ask on",
+                "give a file with it: --help names each key's option, such as --passphrase-file or --admin-passphrase-file"
+            )
+            : Prompt($"{what}: ") ?? throw CommandEndedException.Usage("the passphrase is empty");
 
     /// <summary>Reads a line from the terminal without showing it; null where it is empty.</summary>
     public static SecretBytes? Prompt(string prompt)

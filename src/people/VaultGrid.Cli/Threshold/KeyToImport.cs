@@ -37,7 +37,9 @@ internal sealed class KeyToImport : OptionGroup
         run.Get(_mnemonic) is { } mnemonic
             ? $"{NameOf(mnemonic)} still holds the whole key, and the wallet's other accounts, which were NOT imported: "
                 + $"move their funds before you destroy every copy of the words, once {done}"
-        : run.Get(_key) is { } file ? $"{file} still holds the whole key, and so does every copy of it: destroy them when {done}"
+        : run.Get(_key) is { } file
+            ? $"{file} still holds the whole key, and so does every copy of it: "
+                + $"compare the address with the one that you know, and destroy them only when {done}"
         : null;
 
     /// <summary>Where the key may sign unless the command says otherwise.</summary>

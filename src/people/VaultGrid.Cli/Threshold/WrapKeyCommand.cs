@@ -60,7 +60,7 @@ internal sealed class WrapKeyCommand()
                 ["made"] = UtcTime.Format(statement.Made),
                 ["file"] = path,
             }
-        ).Line($"wrote {path}").Field("node", node).Field("for key", key).Field("wrap key hash", statement.Hash()).Field("made", UtcTime.Format(statement.Made)).Line("next: carry it to the dealer's machine, 'vaultgrid key create --custody dealt'");
+        ).Line($"wrote {path}").Field("node", node).Field("for key", key).Field("wrap key hash", statement.Hash()).Field("made", UtcTime.Format(statement.Made)).Line("next: carry it to the dealer's machine, for 'vaultgrid key create --custody dealt' or 'key move'");
     }
 
     // Only where the pins demand evidence, so that other files stay as older dealers read them.
