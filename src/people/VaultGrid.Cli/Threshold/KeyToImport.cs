@@ -39,7 +39,7 @@ internal sealed class KeyToImport : OptionGroup
                 + $"move their funds before you destroy every copy of the words, once {done}"
         : run.Get(_key) is { } file
             ? $"{file} still holds the whole key, and so does every copy of it: "
-                + $"compare the address with the one that you know, and destroy them only when {done}"
+                + $"compare the address or public key with the one that you know, and destroy them only when {done}"
         : null;
 
     /// <summary>Where the key may sign unless the command says otherwise.</summary>

@@ -144,7 +144,7 @@ internal sealed class SecondCallGuard(Ethereum.ChainPin pin, string directory, T
                     return MayBePaid(
                         id,
                         call,
-                        $"transaction {mined.Hash} has paid this id, perhaps in other letter case; don't refund the order"
+                        $"transaction {mined.Hash} was mined for this id, perhaps in other letter case; don't refund the order"
                     );
             }
         }
