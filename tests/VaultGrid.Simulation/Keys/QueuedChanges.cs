@@ -40,6 +40,8 @@ internal sealed class QueuedChanges(KeptKey key, Estate estate)
                 await FileForgottenBasisAsync(status, change.Next);
                 var isUnwanted = status.Rejections is [_, ..] || await HasLostItsBasisAsync(status, change.Next);
                 await (isUnwanted ? RejectAsync(change.Id) : ApproveAsync(change));
+                if (!isUnwanted)
+                    await ExecuteIfWishIsLostAsync(status);
                 open ??= $"the change to policy {change.Next.Number} is open: {status.Refusal?.Detail}";
                 continue;
             }
@@ -76,6 +78,13 @@ internal sealed class QueuedChanges(KeptKey key, Estate estate)
         var isStale = estate.HasForgotten && open.Refusal?.Code == RefusalCode.StateStale.Name();
         if (isStale && next.Predecessor is { } basis && _submissions.TryGetValue(basis, out var submission))
             _ = await Grid.SubmitAsync(submission, default);
+    }
+
+    // A database can go back to between a filing and its wish. The status shows that, and the approver offers to carry the change out.
+    private async Task ExecuteIfWishIsLostAsync(RequestStatus open)
+    {
+        if (estate.HasForgotten && open.ExecutesWhenApproved is not true)
+            _ = await Grid.ExecuteAsync(open.RequestId, default);
     }
 
     // A restore has lost the policy that it builds on, or the filer of that policy has given up. People reject such a change.

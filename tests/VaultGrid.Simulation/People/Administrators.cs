@@ -77,7 +77,9 @@ internal sealed class Administrators
     {
         var filed = await site.Grid.GetRequestAsync(id, default).OrSetback();
         var approvals = filed.State == "open" ? Approve(RequestDocument.Parse(filed.Request!.Value.Span).Value.Request).Approvals : [];
-        foreach (var yes in approvals.Skip(filed.Approvals))
+
+        // By name, not by count: a failover can lose the first approval and keep the second.
+        foreach (var yes in approvals.ExceptBy(filed.Approvers, yes => RoleCertificate.Parse(yes.Certificate.Span).Value.Identity.Uri))
         {
             _approved[id] = _world.Now;
             await site.Grid.ApproveAsync(id, yes, default).OrSetback();
