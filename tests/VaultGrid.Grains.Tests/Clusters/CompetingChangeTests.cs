@@ -12,6 +12,17 @@ public sealed class CompetingChangeTests
     private static CancellationToken Cancellation => VaultSite.Cancellation;
 
     [Fact]
+    public async Task Rival_does_not_begin_at_a_node_that_missed_the_winner()
+    {
+        await using var site = await StartAsync();
+        Assert.Null((await site.AskAsync(One, CallFor(site, site.Policy.Next()))).Refusal);
+        await ReportFirstNodeDownAsync(site);
+
+        Assert.NotNull((await ChangeAsync(site, RivalOf(site))).Refusal);
+        await AssertInStepAsync(site);
+    }
+
+    [Fact]
     public async Task Rival_does_not_fail_over_to_a_node_that_missed_the_winner()
     {
         await using var site = await StartAsync();
@@ -84,9 +95,7 @@ public sealed class CompetingChangeTests
     public async Task Simultaneous_changes_meet_at_one_node_after_another_was_reported_down()
     {
         await using var site = await StartAsync();
-
-        // Any call that loses an answer reports this, and the other node then comes first.
-        await site.Grains.GetGrain<IClusterGrain>(VaultSite.Cluster.ToString()).ReportDownAsync(One, Cancellation);
+        await ReportFirstNodeDownAsync(site);
         var rivalEnded = new TaskCompletionSource();
         var asked = new List<NodeId>();
         _calls.Delays = (node, kind) =>
@@ -114,6 +123,10 @@ public sealed class CompetingChangeTests
         await site.MakeKeyAsync();
         return site;
     }
+
+    // Any call that loses an answer reports this, and the other node then comes first.
+    private static Task ReportFirstNodeDownAsync(VaultSite site) =>
+        site.Grains.GetGrain<IClusterGrain>(VaultSite.Cluster.ToString()).ReportDownAsync(One, Cancellation);
 
     private static KeyPolicy RivalOf(VaultSite site) => site.Policy.Next() with { Quorum = 1 };
 
