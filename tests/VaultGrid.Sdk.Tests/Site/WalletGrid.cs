@@ -1,5 +1,7 @@
-using System.Security.Cryptography;
+using System.Text;
 using Microsoft.Extensions.Hosting;
+using VaultGrid.Ceremony.Approvals;
+using VaultGrid.Ceremony.Keys;
 using VaultGrid.Crypto.Bitcoin;
 
 namespace VaultGrid.Sdk.Tests;
@@ -125,11 +127,10 @@ public sealed class WalletGrid : ProcessGrid, IAsyncLifetime
     {
         var admin = Local.Ceremony.Admins[0];
         var passphrase = (await File.ReadAllTextAsync(Local.Ceremony.PassphraseFile, Cancel)).TrimEnd();
-        using var key = ECDsa.Create();
-        key.ImportFromEncryptedPem(await File.ReadAllTextAsync(admin.KeyFile, Cancel), passphrase);
+        using var secret = SecretBytes.Take(Encoding.UTF8.GetBytes(passphrase));
+        using var key = SigningKeyFile.Read(admin.KeyFile, secret).Value;
         var draft = new KeyFreeze(account.Key!.Value, new FreezeMark(Client: null, Round: 0), "the backend has leaked");
-        var signature = key.SignData(draft.Statement(), HashAlgorithmName.SHA256, DSASignatureFormat.Rfc3279DerSequence);
-        var freeze = draft with { Certificate = admin.Certificate.Der, Signature = signature };
+        var freeze = Approver.Freeze(draft, admin.Certificate, key).Value;
         await Local.Client.FreezeKeyAsync(Cluster, freeze.Key, FreezeSubmission.Of(freeze), Cancel).Must();
         return freeze;
     }
