@@ -62,7 +62,9 @@ public sealed class SecondCallTests(AgentGrid grid) : IDisposable
         await account.MinedAsync((await PayAsync(account, "other").Must()).Hash!);
         await account.Chain.MineAsync(8, Cancel);
         Assert.Null(await AdmitAsync(Id, nonce: 1));
-        Assert.Equal(ReasonKind.PossiblyPaid, (await AdmitAsync("other", nonce: 2))?.Reason?.Kind);
+        var repeated = await AdmitAsync("OTHER", nonce: 2);
+        Assert.Equal(ReasonKind.PossiblyPaid, repeated?.Reason?.Kind);
+        Assert.Contains("was mined for this id, perhaps in other letter case", repeated?.Detail, StringComparison.Ordinal);
 
         Task<Refusal?> AdmitAsync(string id, ulong nonce)
         {

@@ -69,7 +69,7 @@ public sealed class CredentialFileTests : IDisposable
     }
 
     [Theory]
-    [InlineData("openssl genpkey -algorithm ed25519 -aes256 -pass pass:x", "neither ECDSA nor RSA")]
+    [InlineData("openssl genpkey -algorithm ed25519 -aes256 -pass pass:x", "neither ECDSA nor RSA; if it used to open, use a backup")]
     [InlineData(Ec + Pkcs12 + "-keypbe camellia-256-cbc -passout pass:x", "openssl pkcs12 -in")]
     [InlineData(Ec + Pkcs12 + "-nokeys -passout pass:x", "no private key")]
     [InlineData(Ec + Certified + "cat cert", "no private key")]
