@@ -9,6 +9,7 @@ internal sealed class SimulatedEnclave(World world, NodeId node, DirectoryInfo d
 {
     private (SealedVault Vault, EnclaveCore Core)? _running;
     private TaskCompletionSource? _pause;
+    private DateTimeOffset _wentAway;
 
     /// <summary>Tells the bytes of each call and its answer.</summary>
     public event Action<EnclaveCallKind, int>? Answered;
@@ -46,6 +47,9 @@ internal sealed class SimulatedEnclave(World world, NodeId node, DirectoryInfo d
     public Task Awake => _pause?.Task ?? Task.CompletedTask;
 
     private string KeyFile => Path.Combine(disk.FullName, "key");
+
+    /// <summary>True if it is up, or went away only after that time.</summary>
+    public bool WasUpAfter(DateTimeOffset time) => IsUp || _wentAway > time;
 
     public void Start()
     {
@@ -88,7 +92,11 @@ internal sealed class SimulatedEnclave(World world, NodeId node, DirectoryInfo d
     }
 
     /// <summary>kill -STOP: calls wait, and act late.</summary>
-    public void Pause() => _pause ??= new(TaskCreationOptions.RunContinuationsAsynchronously);
+    public void Pause()
+    {
+        NoteGoingAway();
+        _pause ??= new(TaskCreationOptions.RunContinuationsAsynchronously);
+    }
 
     public void Resume()
     {
@@ -139,9 +147,16 @@ internal sealed class SimulatedEnclave(World world, NodeId node, DirectoryInfo d
         return Liar?.Change(kind, answer) ?? answer;
     }
 
+    private void NoteGoingAway()
+    {
+        if (IsUp)
+            _wentAway = world.Clock.GetUtcNow();
+    }
+
     // The vault is closed first, so the core can write no last word.
     private void Close()
     {
+        NoteGoingAway();
         _running?.Vault.Dispose();
         _running?.Core.Dispose();
         _running = null;

@@ -56,7 +56,7 @@ internal sealed class Withdrawal
     /// <summary>True where it was seen without a nonce while it waited for approvals.</summary>
     public bool GaveWay { get; set; }
 
-    /// <summary>True where it was seen with its nonce while every node was up.</summary>
+    /// <summary>True where it has had its nonce while every node was up.</summary>
     public bool HadNonceWithAllNodes { get; set; }
 
     /// <summary>True where a node has gone away since, and may have taken room in a total with it.</summary>

@@ -93,7 +93,9 @@ internal sealed class Withdrawals
             _ = await _signatures.AuthoriseAsync(one, payment);
 
         one.Status = payment;
-        one.HadNonceWithAllNodes |= payment.Nonce is not null && _desk.Estate.Enclaves.All(node => node.IsUp);
+
+        // The backend may see a nonce only after a node has gone, so the payment's own time counts.
+        one.HadNonceWithAllNodes |= payment.Nonce is not null && _desk.Estate.Enclaves.All(node => node.WasUpAfter(payment.Changed));
 
         // A Bitcoin batch is cancelled as a whole.
         one.MayBeCancelled |=
