@@ -8,6 +8,9 @@ internal static class FalseVeto
     public static async Task PlayAsync(Scene scene, SharedKey key, Dice dice)
     {
         var node = dice.Of((await ToldKey.AskAsync(scene.Estate.Home, key.Key)).Nodes);
+
+        // A refusal names one liar.
+        Setbacks.Unless(scene.Estate.Enclaves.All(enclave => enclave.Intercept is null), "another node's answers are changed already");
         var liar = scene.Estate.Enclaves.Single(enclave => enclave.Node == node);
         SayDeleted(liar);
         var why = await key.RestoreAsync(dice).WhyNot();
