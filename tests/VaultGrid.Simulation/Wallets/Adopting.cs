@@ -19,9 +19,21 @@ internal sealed class Adopting(Desk desk, Withdrawals withdrawals)
                 one.Payout.To == stranger.To && one.Asset.Symbol == stranger.Asset && one.Amount == Asset.Parse(stranger.Amount!)
             );
             desk.World.Trace.Tell($"the operator adopts {stranger.Hash} for {paid?.Id ?? "no order"}");
-            var adopted = Wallet.AdoptAsync(account, paid is null ? payout with { None = true } : payout with { Id = paid.Id }, default);
-            if ((await adopted).Refusal?.Code == RefusalCode.WalletConflict)
-                adopted = Wallet.AdoptAsync(account, payout with { None = true }, default);
+            var adoption = paid is null ? payout with { None = true } : payout with { Id = paid.Id };
+            var adopted = Wallet.AdoptAsync(account, adoption, default);
+            if (paid is not null && (await adopted).Refusal?.Code == RefusalCode.WalletConflict)
+            {
+                // The order was signed again, and may yet lose its new nonce to another stranger.
+                var own = await Wallet.GetPaymentAsync(account, paid.Id, default).OrSetback();
+                if (own.State == PaymentStates.Unknown)
+                    await Wallet.CancelAsync(account, paid.Id, new() { GiveUp = true }, default).OrSetback();
+                else if (PaymentStates.IsEnd(own.State))
+                    adoption = payout with { None = true };
+                else
+                    continue;
+                adopted = Wallet.AdoptAsync(account, adoption, default);
+            }
+
             await adopted.OrSetback();
             desk.World.Reach(Mark.StrangerAdopted);
         }
