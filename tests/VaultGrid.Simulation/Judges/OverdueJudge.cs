@@ -8,6 +8,9 @@ internal sealed class OverdueJudge(Desk desk, Withdrawals withdrawals)
     // A silo that has restarted measures a chain's standstill anew.
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(3);
 
+    // Approvers may come meanwhile. The payment's next wait is overdue only after so long.
+    private static readonly TimeSpan LongestOtherWait = TimeSpan.FromMinutes(5);
+
     private World World => desk.World;
 
     /// <summary>For payments whose approvers stay away.</summary>
@@ -17,12 +20,12 @@ internal sealed class OverdueJudge(Desk desk, Withdrawals withdrawals)
             one is { End: null, Told: Cause.Approvals } && World.Now - one.Ordered > LongestWaitForPeople
         );
         if (old.FirstOrDefault() is { } oldest)
-            await DemandForAsync(oldest, since: oldest.Ordered + TimeSpan.FromMinutes(5));
+            await DemandForAsync(oldest, since: oldest.Ordered + TimeSpan.FromMinutes(5), grace: LongestOtherWait);
     }
 
     /// <summary>For a payment that the grid had taken by <paramref name="since"/>, and that is in no block.</summary>
-    public Task DemandForAsync(Withdrawal one, TimeSpan since) =>
-        DemandAsync(one.Id, ["payments"], async () =>
+    public Task DemandForAsync(Withdrawal one, TimeSpan since, TimeSpan grace = default) =>
+        DemandAsync(one.Id, ["payments"], Patience + grace, async () =>
             (await desk.Grid.Wallet.GetPaymentAsync(one.Account.Name, one.Id, default)).Is(out var payment, out _)
             && payment.State is PaymentStates.Unsigned or PaymentStates.Signed or PaymentStates.Sent
             && (Causes.Of(payment) != Cause.Freeze || World.Now - since > LongestWaitForPeople)
@@ -31,12 +34,12 @@ internal sealed class OverdueJudge(Desk desk, Withdrawals withdrawals)
 
     /// <summary>For a deposit that the wallet can't have seen.</summary>
     public Task DemandForAsync(DepositAddress at) =>
-        DemandAsync($"the deposit of {at.Customer}", ["blocks", "deposits"], () => Task.FromResult(true));
+        DemandAsync($"the deposit of {at.Customer}", ["blocks", "deposits"], Patience, () => Task.FromResult(true));
 
-    private async Task DemandAsync(string what, string[] checks, Func<Task<bool>> isOverdue)
+    private async Task DemandAsync(string what, string[] checks, TimeSpan patience, Func<Task<bool>> isOverdue)
     {
         var hasAnswered = false;
-        for (var began = World.Now; World.Now - began < Patience; await World.SleepAsync(10))
+        for (var began = World.Now; World.Now - began < patience; await World.SleepAsync(10))
         {
             if (!await isOverdue())
                 return;
