@@ -25,7 +25,7 @@ internal sealed class Adopting(Desk desk, Withdrawals withdrawals)
             {
                 // The order was signed again, and may yet lose its new nonce to another stranger.
                 var own = await Wallet.GetPaymentAsync(account, paid.Id, default).OrSetback();
-                if (own.State == PaymentStates.Unknown)
+                if (own.State == PaymentStates.Unknown && own.Nonce != stranger.Nonce)
                     await Wallet.CancelAsync(account, paid.Id, new() { GiveUp = true }, default).OrSetback();
                 else if (PaymentStates.IsEnd(own.State))
                     adoption = payout with { None = true };
