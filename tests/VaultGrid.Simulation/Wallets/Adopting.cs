@@ -23,11 +23,12 @@ internal sealed class Adopting(Desk desk, Withdrawals withdrawals)
             var adopted = Wallet.AdoptAsync(account, adoption, default);
             if (paid is not null && (await adopted).Refusal?.Code == RefusalCode.WalletConflict)
             {
-                // The order was signed again, and may yet lose its new nonce to another stranger.
-                var own = await Wallet.GetPaymentAsync(account, paid.Id, default).OrSetback();
-                if (own.State == PaymentStates.Unknown && own.Nonce != stranger.Nonce)
+                // An order that was signed again may yet lose its new nonce to another stranger.
+                var found = Wallet.GetPaymentAsync(account, paid.Id, default);
+                var own = (await found).Refusal?.Code == RefusalCode.ResourceUnknown ? null : await found.OrSetback();
+                if (own?.State == PaymentStates.Unknown && own.Nonce != stranger.Nonce)
                     await Wallet.CancelAsync(account, paid.Id, new() { GiveUp = true }, default).OrSetback();
-                else if (PaymentStates.IsEnd(own.State))
+                else if (own is null || PaymentStates.IsEnd(own.State))
                     adoption = payout with { None = true };
                 else
                     continue;
