@@ -44,12 +44,9 @@ public static class FreezeCheck
             );
         if (policy.Lifts.Contains(freeze.Mark))
             return new Refusal(RefusalCode.StateConflict, $"this freeze of '{policy.KeyId}' was lifted: sign a new one");
-        return freeze.Mark == policy.Lifts.Next(freeze.Mark.Client)
+        return freeze.Mark.Round <= policy.Lifts.HighestRound(freeze.Mark.Client)
             ? default(Done)
-            : new Refusal(
-                RefusalCode.StateStale,
-                $"the freeze follows a lift that policy {policy.Number} of '{policy.KeyId}' doesn't have"
-            );
+            : new Refusal(RefusalCode.StateStale, $"policy {policy.Number} of '{policy.KeyId}' could not lift a freeze of this round");
     }
 
     private static List<string> ClientsOf(KeyPolicy policy) =>

@@ -9,8 +9,8 @@ namespace VaultGrid.Model;
 /// </summary>
 public sealed class FreezeLifts
 {
-    /// <summary>How far one change may raise a round, so that no change can use the numbers up.</summary>
-    internal const ulong MaxStep = 1 << 20;
+    /// <summary>How far one change may raise a round, so that no change can use the numbers up. Unix seconds fit.</summary>
+    internal const ulong MaxStep = 1UL << 32;
 
     internal const string Member = "lifts";
 
@@ -25,9 +25,12 @@ public sealed class FreezeLifts
     /// <summary>True where nothing was ever lifted.</summary>
     public bool IsEmpty => _lifted.IsEmpty;
 
-    /// <summary>The mark of the next freeze of a client, or for null of the whole key.</summary>
+    /// <summary>The lowest mark that isn't lifted, of a client, or for null of the whole key.</summary>
     public FreezeMark Next(string? client) =>
         new(client, _lifted.Where(mark => mark.Client == client).Select(mark => mark.Round + 1).FirstOrDefault());
+
+    /// <summary>The highest round that the next change can lift, and so the highest that a freeze may have.</summary>
+    public ulong HighestRound(string? client) => Next(client).Round + MaxStep;
 
     /// <summary>True for a freeze that was lifted.</summary>
     public bool Contains(FreezeMark mark) => mark.Round < Next(mark.Client).Round;
@@ -39,7 +42,7 @@ public sealed class FreezeLifts
     public IEnumerable<FreezeMark> Since(FreezeLifts earlier) => _lifted.Where(mark => !earlier.Contains(mark));
 
     internal bool Follows(FreezeLifts earlier) =>
-        !earlier.Since(this).Any() && _lifted.All(mark => mark.Round <= earlier.Next(mark.Client).Round + MaxStep);
+        !earlier.Since(this).Any() && _lifted.All(mark => mark.Round <= earlier.HighestRound(mark.Client));
 
     internal void AddTo(CanonicalWriter writer)
     {

@@ -19,7 +19,7 @@ public sealed record KeyFreeze(Hash256 Key, FreezeMark Mark, string Reason)
     /// <summary>Over <see cref="Statement"/>, in the forms of <see cref="Approval.Signature"/>.</summary>
     public ReadOnlyMemory<byte> Signature { get; init; }
 
-    /// <summary>A freeze that lacks only certificate and signature.</summary>
+    /// <summary>A freeze of the lowest round, which lacks only certificate and signature. Follow it with <see cref="Dated"/>.</summary>
     /// <param name="key">The hash of the key's creation record.</param>
     /// <param name="policy">Its policy in force.</param>
     /// <param name="reason">Why: one line of up to 200 characters.</param>
@@ -29,6 +29,21 @@ public sealed record KeyFreeze(Hash256 Key, FreezeMark Mark, string Reason)
         ArgumentNullException.ThrowIfNull(policy);
         var draft = new KeyFreeze(key, policy.Lifts.Next(client), reason);
         return FreezeCheck.Terms(draft, policy).Then<KeyFreeze>(_ => draft);
+    }
+
+    /// <summary>This draft in a round that no earlier lift names, so that holders keep it whatever a silo does with such a lift.</summary>
+    /// <param name="policy">The key's policy in force.</param>
+    /// <param name="now">The time, which outdates also the lifts of a freeze that a relay hides.</param>
+    /// <param name="standing">The freezes that the signer knows. Those that the policy doesn't admit don't count.</param>
+    public KeyFreeze Dated(KeyPolicy policy, DateTimeOffset now, IEnumerable<KeyFreeze> standing)
+    {
+        ArgumentNullException.ThrowIfNull(policy);
+        var round = standing
+            .Where(one => one.Key == Key && one.Mark.Covers(Mark) && FreezeCheck.Under(policy, one).Refusal is null)
+            .Select(one => one.Mark.Round + 1)
+            .Concat([Mark.Round, (ulong)now.ToUnixTimeSeconds()])
+            .Max();
+        return this with { Mark = Mark with { Round = Math.Min(round, policy.Lifts.HighestRound(Mark.Client)) } };
     }
 
     /// <summary>The bytes that are signed: <c>"VaultGrid/v1/freeze" ‖ 0x00 ‖ key ‖ SHA-256(mark) ‖ SHA-256(reason)</c>.</summary>

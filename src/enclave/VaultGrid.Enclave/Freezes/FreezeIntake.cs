@@ -3,28 +3,30 @@ namespace VaultGrid.Enclave;
 /// <summary>Verifies and stores a freeze that a silo or another holder brings (Enclave/SPEC.md, "Freezes").</summary>
 internal static class FreezeIntake
 {
-    /// <summary>The step that stores it; none where it is here already.</summary>
+    /// <summary>The step that stores it; none where it, or a later one of its subject, is here already.</summary>
     public static Outcome<Step<Done>> Take(KeyFreeze freeze, PolicyChain policies, VaultState state)
     {
-        var kept = state.Freezes.InForce(freeze.Key, policies.Current).All.FirstOrDefault(one => one.Mark == freeze.Mark);
+        var kept = state.Freezes.InForce(freeze.Key, policies.Current).All.FirstOrDefault(one => one.Mark.Covers(freeze.Mark));
 
         // One that can't be verified any more gives way to one that can, so that new holders take it.
-        if (kept is not null && (kept == freeze || Check(kept, policies) is null))
+        if (kept is not null && (kept == freeze || (kept.Mark == freeze.Mark && Check(kept, policies) is null)))
             return new Step<Done>(state, default);
         if (Check(freeze, policies) is { } refusal)
             return refusal;
 
         var next = FreezeSet.Of([freeze, .. state.Freezes.All]);
-        return new Step<Done>(state.With(new FreezeBook(next)), default, Note: NoteOf(freeze));
+        return next == state.Freezes
+            ? new Step<Done>(state, default)
+            : new Step<Done>(state.With(new FreezeBook(next)), default, Note: NoteOf(freeze));
     }
 
     // Any policy since the last lift will do: a holder that was away must take a freeze whose signer has been removed since.
     private static Refusal? Check(KeyFreeze freeze, PolicyChain policies)
     {
         var refusal = FreezeCheck.Under(policies.Current, freeze).Refusal;
-        if (refusal is null || policies.Current.Lifts.Contains(freeze.Mark))
-            return refusal;
-        return policies.All.Any(earlier => FreezeCheck.Under(earlier, freeze).Refusal is null) ? null : refusal;
+        var next = policies.Current.Lifts.Next(freeze.Mark.Client);
+        var sinceLift = policies.All.Where(earlier => earlier.Lifts.Next(freeze.Mark.Client) == next);
+        return refusal is null || sinceLift.Any(earlier => FreezeCheck.Under(earlier, freeze).Refusal is null) ? null : refusal;
     }
 
     private static AuditNote NoteOf(KeyFreeze freeze) =>

@@ -1,5 +1,6 @@
 using Microsoft.Extensions.Options;
 using VaultGrid.Enclave.Contracts;
+using VaultGrid.Grains.Approvals;
 using VaultGrid.Grains.Authorities;
 
 namespace VaultGrid.Grains.Freezes;
@@ -7,7 +8,13 @@ namespace VaultGrid.Grains.Freezes;
 /// <summary>
 /// A silo's copy of the freezes. The silo asks nobody for what they forbid, so a holder that was away signs nothing before it has them.
 /// </summary>
-internal sealed class FreezeView(IGrainFactory grains, AuthoritiesView authorities, IOptions<GridGrainOptions> options, TimeProvider time)
+internal sealed class FreezeView(
+    IGrainFactory grains,
+    AuthoritiesView authorities,
+    PolicyView policies,
+    IOptions<GridGrainOptions> options,
+    TimeProvider time
+)
 {
     private static readonly TimeSpan FreshFor = TimeSpan.FromSeconds(1);
 
@@ -43,6 +50,25 @@ internal sealed class FreezeView(IGrainFactory grains, AuthoritiesView authoriti
         if (known.Generation == Volatile.Read(ref _generation) && known.Freezes.OfKey(key).IsEmpty)
             return null;
         return await CheckClientsAsync(key, [client]);
+    }
+
+    /// <summary>Refuses a lift that holders would take for the end of a freeze which came after it; <c>state.conflict</c>.</summary>
+    public async Task<Refusal?> CheckLiftAsync(Hash256 key, ReadOnlyMemory<byte> nextPolicy)
+    {
+        if (!KeyPolicy.Parse(nextPolicy.Span).Is(out var next, out _) || next.Lifts.IsEmpty)
+            return null;
+        foreach (var report in (await Grain.ListAsync(CancellationToken.None)).All.Where(report => report.Key == key))
+        {
+            var held = report.Freeze.Read().Mark;
+            if (!next.Lifts.Contains(held) || next.Lifts.Contains(report.Mark()))
+                continue;
+
+            // Once another site has carried the lift out, every later change has it too.
+            if ((await policies.InForceAsync(grains, key, [report.Cluster], CancellationToken.None))?.Lifts.Contains(held) != true)
+                return new Refusal(RefusalCode.StateConflict, $"{held.Subject} was frozen again after this lift was written: ask anew");
+        }
+
+        return null;
     }
 
     /// <summary>Follows a change that is done: it may have lifted a freeze, or have given a frozen key to a node.</summary>

@@ -20,6 +20,8 @@ internal sealed class FreezesGrain(
     // Well below what an enclave takes at a time, so that other keys' signatures find room.
     private const int KeysAtOnce = 32;
 
+    private static readonly TimeSpan MaxClockError = TimeSpan.FromDays(1);
+
     public Task<FreezeReports> ListAsync(CancellationToken cancellationToken) => Task.FromResult(new FreezeReports(kept.State.All));
 
     public async Task<Answer<FreezeReports>> FreezeAsync(ClusterId cluster, GivenFreeze freeze, CancellationToken cancellationToken)
@@ -31,9 +33,11 @@ internal sealed class FreezesGrain(
             return refusal;
         if (await CheckCertificateAsync(signer) is { } untrusted)
             return untrusted;
+        if (CheckRound(given, policy) is { } ahead)
+            return ahead;
 
         // Stored first: from here on this grid asks no holder to sign, whichever of them are away.
-        await ChangeAsync(state => state.With(given, cluster, policy, time.GetUtcNow()));
+        await ChangeAsync(state => state.WithoutLifted(given.Key, policy).With(given, cluster, policy, time.GetUtcNow()));
         return new FreezeReports([.. await SpreadAsync(given.Key, cluster, heard: [], isNew: true)]);
     }
 
@@ -86,10 +90,20 @@ internal sealed class FreezesGrain(
             .CountBy(freeze => freeze)
             .OrderByDescending(same => same.Value)
             .Select(same => same.Key)
-            .Where(freeze => kept.State.Find(freeze) is null);
+            .Where(freeze => !kept.State.Covers(freeze));
 
     private Task<KeyPolicy?> PolicyAsync(Hash256 key, ClusterId cluster) =>
         policies.InForceAsync(GrainFactory, key, [cluster], CancellationToken.None);
+
+    // After a round from the future, the time would no longer tell a later freeze from an earlier one.
+    private Refusal? CheckRound(KeyFreeze freeze, KeyPolicy policy)
+    {
+        var next = kept.State.Find(freeze)?.Mark().Round + 1 ?? policy.Lifts.Next(freeze.Mark.Client).Round;
+        var latest = (ulong)(time.GetUtcNow() + MaxClockError).ToUnixTimeSeconds();
+        return freeze.Mark.Round <= Math.Max(next, latest)
+            ? null
+            : new Refusal(RefusalCode.InputMalformed, "a freeze's round is its time in Unix seconds, and this one is more than a day ahead");
+    }
 
     // Enclaves go by the policy alone, so it is here that a revoked administrator is kept from freezing.
     private async Task<Refusal?> CheckCertificateAsync(RoleCertificate signer) =>

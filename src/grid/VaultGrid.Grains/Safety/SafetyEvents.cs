@@ -10,7 +10,7 @@ internal static class SafetyEvents
         [
             .. announced.ExceptBy(found.Select(key => key.Key), key => key.Key).Select(key => Of("removed", key, now)),
             .. found.ExceptBy(announced.Select(StandingOf), StandingOf).Select(key => Of(key.State, key, now)),
-            .. found.IntersectBy(WithFurtherFreezes(announced, found), key => key.Key).Select(key => Of("unfrozen", key, now)),
+            .. found.IntersectBy(WithLifts(announced, found), key => key.Key).Select(key => Of("unfrozen", key, now)),
             .. found.IntersectBy(WithFurtherFreezes(found, announced), key => key.Key).Select(key => Of("frozen", key, now)),
         ];
 
@@ -22,6 +22,12 @@ internal static class SafetyEvents
     private static IEnumerable<Hash256> WithFurtherFreezes(IEnumerable<KeySafety> keys, IEnumerable<KeySafety> than) =>
         MarksOf(keys).Except(MarksOf(than)).Select(freeze => freeze.Key);
 
+    // A freeze that a newer one has replaced has not ended.
+    private static IEnumerable<Hash256> WithLifts(IEnumerable<KeySafety> before, IEnumerable<KeySafety> after) =>
+        MarksOf(before)
+            .ExceptBy(MarksOf(after).Select(freeze => (freeze.Key, freeze.Mark.Client)), freeze => (freeze.Key, freeze.Mark.Client))
+            .Select(freeze => freeze.Key);
+
     private static IEnumerable<(Hash256 Key, FreezeMark Mark)> MarksOf(IEnumerable<KeySafety> keys) =>
-        keys.SelectMany(key => key.Freezes?.All ?? []).Select(report => (report.Key, report.Freeze.Read().Mark));
+        keys.SelectMany(key => key.Freezes?.All ?? []).Select(report => (report.Key, report.Mark()));
 }

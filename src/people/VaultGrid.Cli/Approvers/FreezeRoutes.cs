@@ -20,7 +20,7 @@ internal static class FreezeRoutes
     {
         var hash = AdministeredKeys.HashOfRoute(call);
         var key = await KeyToFreeze.FindAsync(call.Run, call.Person, () => AdministeredKeys.OfRouteAsync(call), one => one.Key == hash);
-        var receipts = await KeyFreezing.SendAsync(call.Run, key, Sign(call, key.Key, key.Policy));
+        var receipts = await KeyFreezing.SendAsync(call.Run, key, Sign(call, key));
         if (key.IsHearsay)
             return new FreezeOutcome(StopsSigning: false, KeyFreezing.Unproved);
         return new FreezeOutcome(receipts.StopsSigning, receipts.Summary, key.Policy.KeyId.ToString())
@@ -30,11 +30,11 @@ internal static class FreezeRoutes
         };
     }
 
-    private static KeyFreeze Sign(ApproverCall call, Hash256 key, KeyPolicy policy)
+    private static KeyFreeze Sign(ApproverCall call, KeyToFreeze key)
     {
-        var draft = KeyFreeze.Draft(key, policy, call.Reason(), call.OptionalText("client")).OrEnd();
+        var draft = key.Date(call.Run, KeyFreeze.Draft(key.Key, key.Policy, call.Reason(), call.OptionalText("client")).OrEnd());
         var freeze = draft with { Certificate = call.Person.Der, Signature = call.Sign(draft.Statement()) };
-        call.Run.Screen.Progress($"{call.Person.Identity} signed a freeze of the key {key}");
+        call.Run.Screen.Progress($"{call.Person.Identity} signed a freeze of the key {key.Key}");
         return freeze;
     }
 

@@ -11,11 +11,12 @@ internal static partial class Mapping
 
     private static FreezeStatus ToFreezeStatus(FreezeReport report)
     {
-        var freeze = report.Freeze.Read();
+        var (freeze, round) = (report.Newest(), report.Mark().Round);
         return new FreezeStatus
         {
             Client = freeze.Mark.Client,
-            Round = freeze.Mark.Round,
+            Round = round,
+            SignedRound = freeze.Mark.Round == round ? null : freeze.Mark.Round,
             Reason = freeze.Reason,
             By = freeze.Signer(),
             Since = report.Since,

@@ -81,7 +81,7 @@ public sealed record FreezeReceipts(IReadOnlyList<NodeId> Confirmed, IReadOnlyLi
                 return "this grid doesn't reach it";
             if (!answer.Is(out var state, out var refusal))
                 return refusal.Detail;
-            return state.Freezes.Contains(mark) ? null : "it has not stored the freeze, or waits for its witnesses";
+            return state.Freezes.Any(one => one.Covers(mark)) ? null : "it has not stored the freeze, or waits for its witnesses";
         }
     }
 

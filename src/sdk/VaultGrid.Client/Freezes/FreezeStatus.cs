@@ -6,8 +6,11 @@ public sealed record FreezeStatus
     /// <summary>The name of the client whose permits are frozen. Left out where the whole key is.</summary>
     public string? Client { get; init; }
 
-    /// <summary>How many such freezes were lifted before.</summary>
+    /// <summary>What a lift must name. Each new freeze of the subject raises it.</summary>
     public required ulong Round { get; init; }
+
+    /// <summary>The round that was signed, where the grid had to raise it above the freeze before. Left out otherwise.</summary>
+    public ulong? SignedRound { get; init; }
 
     /// <summary>The administrator's words. They may look like markup: show them as text.</summary>
     public required string Reason { get; init; }
@@ -31,7 +34,8 @@ public sealed record FreezeStatus
     public required ReadOnlyMemory<byte> Signature { get; init; }
 
     /// <summary>The freeze that it says of a key. Nothing is verified.</summary>
-    public KeyFreeze ToFreeze(Hash256 key) => new FreezeSubmission(Round, Reason, Certificate, Signature, Client).ToFreeze(key);
+    public KeyFreeze ToFreeze(Hash256 key) =>
+        new FreezeSubmission(SignedRound ?? Round, Reason, Certificate, Signature, Client).ToFreeze(key);
 }
 
 /// <summary>A key's freezes in force.</summary>

@@ -1,7 +1,7 @@
 namespace VaultGrid.Client;
 
 /// <summary>An administrator's freeze of a key.</summary>
-/// <param name="Round">0, or one more than the round in the policy's <c>lifts</c> for this client or the whole key.</param>
+/// <param name="Round">The time in Unix seconds, and above the round of this subject in the policy's <c>lifts</c>.</param>
 /// <param name="Reason">Why: 1 to 200 characters of visible text.</param>
 /// <param name="Certificate">The administrator's certificate, DER.</param>
 /// <param name="Signature">Over the statement of the <see cref="KeyFreeze"/>, in the forms that an approval's has.</param>

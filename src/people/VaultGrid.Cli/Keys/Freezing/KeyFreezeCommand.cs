@@ -21,6 +21,7 @@ internal sealed class KeyFreezeCommand()
 {
     private readonly Option<string> _reason = Inputs.Required("--reason TEXT", "Why, for the other administrators and the audit log");
     private readonly Option<string?> _client = Inputs.Optional("--client NAME", "Freeze only this client's permits");
+    private readonly Option<ulong?> _round = Inputs.Optional<ulong?>("--round N", "With --signature: the round that was signed, in Unix seconds");
     private readonly AdminKeyOptions _admin = new();
 
     protected override async Task<Report> RunAsync(Invocation run)
@@ -31,7 +32,9 @@ internal sealed class KeyFreezeCommand()
         _ = run.Identity;
         var key = await KeyToFreeze.FindAsync(run, sitting.Certificate, VerifyAsync, claimed => IsNamed(run, claimed));
         var draft = KeyFreeze.Draft(key.Key, key.Policy, PlainText.Tidy(run.Get(_reason)), run.Get(_client)).OrEnd();
-        var freeze = run.IsGiven(_admin.Signature) ? TakeIn(run, draft) : Approver.Freeze(draft, sitting.Signer, sitting.Key).OrEnd();
+        var freeze = run.IsGiven(_admin.Signature)
+            ? TakeIn(run, draft with { Mark = draft.Mark with { Round = run.Get(_round) ?? draft.Mark.Round } })
+            : Approver.Freeze(key.Date(run, draft), sitting.Signer, sitting.Key).OrEnd();
         return ReportOf(key, freeze, await KeyFreezing.SendAsync(run, key, freeze));
 
         async Task<NamedKey> VerifyAsync() => await KeyFreezing.FindAsync(run, await Key.LocateWithPolicyAsync(run, "freeze"));

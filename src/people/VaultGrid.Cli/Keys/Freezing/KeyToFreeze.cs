@@ -12,6 +12,9 @@ internal sealed record KeyToFreeze(Hash256 Key, KeyPolicy Policy, IReadOnlyList<
     /// <summary>True where no member states its policy. Name and round may be false, so nothing is pinned or said to hold.</summary>
     public bool IsHearsay { get; private init; }
 
+    /// <summary>A draft in a round that no earlier lift names.</summary>
+    public KeyFreeze Date(Invocation run, KeyFreeze draft) => draft.Dated(Policy, run.Now, KnownFreezes.Pinned(run).All);
+
     /// <summary>The verified key, or else the only one that is meant among those that the grid lists for the signer.</summary>
     public static async Task<KeyToFreeze> FindAsync(
         Invocation run,

@@ -54,7 +54,7 @@ internal static class KnownFreezes
         return ForRequest(run, Pinned(run), told);
     }
 
-    private static FreezeSet Pinned(Invocation run) => run.Pins?.Current.KnownFreezes() ?? FreezeSet.None;
+    public static FreezeSet Pinned(Invocation run) => run.Pins?.Current.KnownFreezes() ?? FreezeSet.None;
 
     private static FreezeSet ForRequest(Invocation run, FreezeSet pinned, IEnumerable<KeyFreeze> told)
     {

@@ -21,6 +21,9 @@ const freezeNotice = ({ client, by, since, reason, lacking }) =>
 // The whole key's lift is the one without a client's name.
 const nextRound = policy => Number(policy.lifts?.find(mark => !mark.includes(' ')) ?? -1) + 1;
 
+// By its time it outdates every earlier lift, as KeyFreeze.Dated does.
+const roundNow = policy => Math.max(nextRound(policy), Math.floor(Date.now() / 1000));
+
 /** `safety` is the key's entry in the grid's list of how safe its keys are. */
 export async function freezesOf(key, safety) {
   if (!safety || key.policyDocument === '0x') return null;
@@ -30,13 +33,10 @@ export async function freezesOf(key, safety) {
   if (!passkey) return safety.freezes?.map(freezeNotice);
 
   const shown = stack();
-  function draw(freezes) {
-    const mayFreeze = freezes.every(one => one.client);
-    fill(shown, freezes.map(freezeNotice), mayFreeze && row(button('Freeze', ask, { class: 'refusing' })));
-  }
+  const draw = freezes => fill(shown, freezes.map(freezeNotice), row(button('Freeze', ask, { class: 'refusing' })));
 
   async function send({ reason }) {
-    const signed = await freeze(passkey, key.key, nextRound(policy), reason);
+    const signed = await freeze(passkey, key.key, roundNow(policy), reason);
     draw((await post(`/v1/clusters/${safety.clusters[0]}/freezes/${key.key}`, signed)).items);
     closeDialog();
   }
@@ -44,7 +44,7 @@ export async function freezesOf(key, safety) {
   const ask = () =>
     openDialog(
       'Freeze this key?',
-      h('p', {}, 'It signs nothing until its quorum lifts that. This page can’t verify the holders’ receipts.'),
+      h('p', {}, 'It signs nothing until its quorum lifts that, and no earlier lift counts. This page can’t verify the holders’ receipts.'),
       form({ label: 'Freeze with your passkey', kind: 'danger' }, send, field('Reason', input('reason', REASON))),
     );
   draw(safety.freezes ?? []);
