@@ -38,6 +38,7 @@ public sealed class RoundTripTests(RelayFixture fixture) : IClassFixture<RelayFi
                 await grid.AddComparisonAsync(Request, Filled.Of<SignedComparison>(), default).Value(),
                 [Request, Filled.Of<SignedComparison>()]
             ),
+        [nameof(IVaultGrid.WithdrawAsync)] = async grid => (await grid.WithdrawAsync(Request, default).Value(), [Request]),
         [nameof(IVaultGrid.ExecuteAsync)] = async grid => (await grid.ExecuteAsync(Request, default).Value(), [Request]),
         [nameof(IVaultGrid.ExecuteApprovedAsync)] = async grid =>
         {

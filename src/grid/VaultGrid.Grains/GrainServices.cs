@@ -107,7 +107,10 @@ public static class GrainServices
         services.AddSingleton<ChangeSpread>();
         services.AddSingleton<RequestDesk>();
         services.AddSingleton<OwnCallAnswers>();
-        services.AddSingleton<ChangeQueue>();
+        services.AddSingleton<FiledChangeList>();
+        services.AddSingleton<OpenChanges>();
+        services.AddSingleton<ChangeRefiling>();
+        services.AddSingleton<ApprovedRemovals>();
         services.AddSingleton<Inbox>();
     }
 

@@ -163,6 +163,13 @@ public sealed partial class GrainVaultGrid : IVaultGrid
         return GrainDoor.AskAsync(() => grain.AddComparisonAsync(Mapping.ToCommand(comparison), cancellationToken), Mapping.ToStatus);
     }
 
+    /// <inheritdoc/>
+    public Task<Outcome<RequestStatus>> WithdrawAsync(RequestId request, CancellationToken cancellationToken)
+    {
+        var grain = _grains.GetGrain<IApprovalRequestGrain>(request.ToString());
+        return GrainDoor.AskAsync(() => grain.WithdrawChangeAsync(_caller, cancellationToken), Mapping.ToStatus);
+    }
+
     /// <summary>A request, if the administrator decides on it.</summary>
     internal Task<Outcome<RequestStatus>> GetRequestForAdminAsync(RequestId request, string admin, CancellationToken cancellationToken) =>
         GrainDoor.AskAsync(() => Grid.GetRequestForAdminAsync(request, admin, cancellationToken), Mapping.ToStatus);

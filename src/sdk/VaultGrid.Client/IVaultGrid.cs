@@ -65,6 +65,12 @@ public interface IVaultGrid
             new Refusal(RefusalCode.InputUnsupported, "this implementation of IVaultGrid takes no rejections")
         );
 
+    /// <summary>Closes an open change of a key's policy that you have filed. Only a rejection binds enclaves. Safe to repeat.</summary>
+    Task<Outcome<RequestStatus>> WithdrawAsync(RequestId request, CancellationToken cancellationToken) =>
+        Task.FromResult<Outcome<RequestStatus>>(
+            new Refusal(RefusalCode.InputUnsupported, "this implementation of IVaultGrid withdraws no requests")
+        );
+
     /// <summary>Stores with an open request that a client has compared it with its order. <see cref="OrderVerifier"/> calls this.</summary>
     Task<Outcome<RequestStatus>> AddComparisonAsync(RequestId request, SignedComparison comparison, CancellationToken cancellationToken) =>
         Task.FromResult<Outcome<RequestStatus>>(

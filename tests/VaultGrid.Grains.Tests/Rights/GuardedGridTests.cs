@@ -31,7 +31,7 @@ public sealed class GuardedGridTests(GuardedGridTests.Customers customers) : ICl
         "client/see",
         "GetCluster GetChecks GetNode GetRequest ListRequests ListKeys GetKey GetAccount AttestNode GetClusterRecords GetNodeState GetBackups FreezeKey GetFreezes ListKeySafety ListKeyLimits ListExpiries List Get GetEvidence GetCeremony GetSessionKey"
     )]
-    [InlineData("client/file", "GetWrapKey Submit Approve Reject AddComparison")]
+    [InlineData("client/file", "GetWrapKey Submit Approve Reject Withdraw AddComparison")]
     [InlineData("client/execute", "Execute BackupKey Sign Evaluate")]
     [InlineData("relay/far", "Execute BackupKey ReportCertificates Sign Evaluate Call Perform")]
     [InlineData("client/audit", "StartKeyAudit GetKeyAudit AuditSign GetAuditLog ListAudit ProveAudit GetAuditHead")]

@@ -10,16 +10,16 @@ public sealed class PolicyEditTests
     private static readonly string[] Lists = [$"book {Other}", $"vip {Other}", $"blocked {Treasury.Self}"];
 
     [Theory]
-    [InlineData("", "book acme", "Add the payee acme", EditUrgency.None)]
-    [InlineData("book acme", "book acme vip", "Add the payee acme to the list vip", EditUrgency.None)]
-    [InlineData("book acme vip", "", "Remove the payee acme", EditUrgency.Removal)]
-    [InlineData("book acme vip", "book acme", "Remove the payee acme from the list vip", EditUrgency.Removal)]
-    [InlineData("blocked", "", $"Remove the forbidden account {Acme} from the list blocked", EditUrgency.None)]
-    [InlineData("book", "vip", null, EditUrgency.None)]
-    public void Title_says_all_that_changes(string before, string after, string? title, EditUrgency urgency)
+    [InlineData("", "book acme", "Add the payee acme", false)]
+    [InlineData("book acme", "book acme vip", "Add the payee acme to the list vip", false)]
+    [InlineData("book acme vip", "", "Remove the payee acme", true)]
+    [InlineData("book acme vip", "book acme", "Remove the payee acme from the list vip", false)]
+    [InlineData("blocked", "", $"Remove the forbidden account {Acme} from the list blocked", false)]
+    [InlineData("book", "vip", null, false)]
+    public void Title_says_all_that_changes(string before, string after, string? title, bool isRemoval)
     {
         var edit = Edit(before, after, keepsRequests: true);
-        Assert.Equal((title, urgency), (edit.Title, edit.Urgency));
+        Assert.Equal((title, isRemoval), (edit.Title, edit.RemovedPayees.Any()));
     }
 
     [Fact]

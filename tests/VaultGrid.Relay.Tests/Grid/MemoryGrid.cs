@@ -136,6 +136,9 @@ internal sealed class MemoryGrid(string authorities) : IVaultGridProvider
             CancellationToken cancellationToken
         ) => grid.ReplyAsync<RequestStatus>(caller, [request, rejection], cancellationToken);
 
+        public Task<Outcome<RequestStatus>> WithdrawAsync(RequestId request, CancellationToken cancellationToken) =>
+            grid.ReplyAsync<RequestStatus>(caller, [request], cancellationToken);
+
         public Task<Outcome<RequestStatus>> AddComparisonAsync(
             RequestId request,
             SignedComparison comparison,

@@ -66,6 +66,7 @@ public sealed class GrpcRoundTripTests(RelayFixture fixture) : IClassFixture<Rel
             $"requests/{Id}/comparisons",
             "{'certificate':'0x0102','signature':'0x03'}"
         ),
+        ("WithdrawRequest", $"{{'request':'{Id}'}}", $"requests/{Id}/withdraw", ""),
         ("ExecuteRequest", $"{{'request':'{Id}'}}", $"requests/{Id}/execute", ""),
         ("ExecuteApproved", "{'request':'AQI='}", "requests/execute-approved", "{'request':'0x0102','approvals':[]}"),
         (

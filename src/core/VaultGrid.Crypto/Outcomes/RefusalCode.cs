@@ -416,4 +416,7 @@ public enum RefusalCode
 
     /// <summary>The key's deposits are screened, and the signature could spend funds that are held, or that nobody has judged.</summary>
     ScreeningHeld,
+
+    /// <summary>Whoever asked for the change has withdrawn it.</summary>
+    RequestWithdrawn,
 }

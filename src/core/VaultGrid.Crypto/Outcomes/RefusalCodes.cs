@@ -26,6 +26,7 @@ public static class RefusalCodes
             RefusalCode.RequestUnknown => "request.unknown",
             RefusalCode.RequestAction => "request.action",
             RefusalCode.RequestRejected => "request.rejected",
+            RefusalCode.RequestWithdrawn => "request.withdrawn",
             RefusalCode.ApprovalMalformed => "approval.malformed",
             RefusalCode.ApprovalInvalid => "approval.invalid",
             RefusalCode.ApprovalDuplicate => "approval.duplicate",
@@ -164,6 +165,7 @@ public static class RefusalCodes
             or RefusalCode.RequestAction
             or RefusalCode.RequestCluster
             or RefusalCode.RequestRejected
+            or RefusalCode.RequestWithdrawn
             or RefusalCode.ScreeningRefused
             or RefusalCode.PolicySuperseded
             or RefusalCode.PolicyMalformed

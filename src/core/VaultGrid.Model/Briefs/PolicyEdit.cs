@@ -19,7 +19,7 @@ public sealed class PolicyEdit
         (_before, _after) = (before, after);
         Added = [.. AddressesOf(after).Except(AddressesOf(before))];
         Removed = [.. AddressesOf(before).Except(AddressesOf(after))];
-        _gone = [.. PayeesOf(before).Except(PayeesOf(after))];
+        _gone = [.. PayeeLists.PayeesOf(before).Except(PayeeLists.PayeesOf(after))];
         Prices = [.. PricesOf(after).Except(PricesOf(before))];
         Enrolled = [.. after.OwnPasskeys.Except(before.OwnPasskeys)];
         Withdrawn = [.. before.OwnPasskeys.Except(after.OwnPasskeys)];
@@ -47,15 +47,12 @@ public sealed class PolicyEdit
     /// <summary>False where the change ends all signing requests that are open.</summary>
     public bool KeepsRequests => !_after.Kept.IsEmpty;
 
-    /// <summary>Which open changes it may overtake.</summary>
-    public EditUrgency Urgency =>
-        this switch
-        {
-            not { Added: [], Prices: [], Enrolled: [] } => EditUrgency.None,
-            _ when Removed.Any(entry => ListedPayee.IsForbidden(_before.Rules, entry.List)) => EditUrgency.None,
-            { Lifted: [] } => EditUrgency.Removal,
-            _ => EditUrgency.Lift,
-        };
+    /// <summary>The addresses that it takes out of every list, where taking addresses away is all that it does.</summary>
+    public IEnumerable<string> RemovedPayees =>
+        this is { Added: [], Prices: [], Enrolled: [], Withdrawn: [], Lifted: [] }
+        && !Removed.Any(entry => ListedPayee.IsForbidden(_before.Rules, entry.List))
+            ? _gone.Order(StringComparer.Ordinal)
+            : [];
 
     /// <summary>Such as <c>Add the payee acme</c>. Null for a change that does more, since nothing may hide behind a title.</summary>
     public string? Title =>
@@ -87,15 +84,8 @@ public sealed class PolicyEdit
         ];
 
     /// <summary>What makes one policy of the other; null where that is nothing, or more than routine.</summary>
-    public static PolicyEdit? Between(KeyPolicy before, KeyPolicy after)
-    {
-        var differences = Differences.Between(before, after);
-        var edit = new PolicyEdit(before, after);
-        var isRoutine =
-            differences.All(difference => Differences.IsRoutine(difference.Label))
-            && PricesOf(before).All(old => PricesOf(after).Any(price => price.Symbol == old.Symbol));
-        return isRoutine && !edit.IsIn(before) ? edit : null;
-    }
+    public static PolicyEdit? Between(KeyPolicy before, KeyPolicy after) =>
+        Routine(before, after) is { } edit && !edit.IsIn(before) ? edit : null;
 
     /// <summary>True where both do the same, each to its own policy.</summary>
     public bool IsSameAs(PolicyEdit? other) => other is not null && Parts.SequenceEqual(other.Parts);
@@ -127,18 +117,19 @@ public sealed class PolicyEdit
             && Lifted.All(policy.Lifts.Contains);
     }
 
+    /// <summary>The same as <see cref="Between"/>, but an edit without parts where only the number changes.</summary>
+    internal static PolicyEdit? Routine(KeyPolicy before, KeyPolicy after) =>
+        Differences.Between(before, after).All(difference => Differences.IsRoutine(difference.Label))
+        && PricesOf(before).All(old => PricesOf(after).Any(price => price.Symbol == old.Symbol))
+            ? new PolicyEdit(before, after)
+            : null;
+
     private static string WithCents(string money) =>
         money.Split(' ') is [var number, var currency] && $"{number}.".Split('.') is [var whole, var cents, ..]
             ? $"{whole}.{cents.PadRight(2, '0')} {currency}"
             : money;
 
     private static ImmutableArray<NamedAddress> AddressesOf(KeyPolicy policy) => policy.Rules?.Addresses ?? [];
-
-    private static IEnumerable<string> PayeesOf(KeyPolicy policy) =>
-        AddressesOf(policy)
-            .GroupBy(entry => entry.List)
-            .Where(list => !ListedPayee.IsForbidden(policy.Rules, list.Key))
-            .SelectMany(list => list, (_, entry) => entry.Address);
 
     private static ImmutableArray<PolicyPrice> PricesOf(KeyPolicy policy) => policy.Rules?.Prices ?? [];
 

@@ -6,16 +6,18 @@ namespace VaultGrid.Model;
 public static class FreezeCheck
 {
     /// <summary>Checks form, client, round, the signer's listing and the signature.</summary>
-    /// <returns>The signer's certificate. Its chain is the caller's to check, if it wants to.</returns>
+    /// <returns>The signer's certificate, or that of a removal's first approver. Its chain is not checked.</returns>
     public static Outcome<RoleCertificate> Under(KeyPolicy policy, KeyFreeze freeze)
     {
         ArgumentNullException.ThrowIfNull(policy);
         ArgumentNullException.ThrowIfNull(freeze);
+        if (freeze.Mark.Payee is not null)
+            return PayeeRemoval.Check(policy, freeze);
         if (!Terms(freeze, policy).Then(_ => RoleCertificate.Parse(freeze.Certificate.Span)).Is(out var signer, out var refusal))
             return refusal;
         if (!policy.Lists(PolicyAdmin.Of(signer)))
             return new Refusal(RefusalCode.ApprovalStranger, $"{signer.Identity} with this key is no administrator of '{policy.KeyId}'");
-        return IsSigned(freeze, signer, policy)
+        return IsSigned(freeze.Statement(), freeze.Signature.Span, signer, policy)
             ? signer
             : new Refusal(RefusalCode.ApprovalInvalid, $"the signature of {signer.Identity} is not over this freeze");
     }
@@ -28,6 +30,8 @@ public static class FreezeCheck
             return Malformed($"reason must be one line of 1 to {Rejection.ReasonLimit} visible characters");
         if (!FreezeMark.IsClient(freeze.Mark.Client))
             return Malformed("client must be a name, such as 'payouts'");
+        if (freeze.Mark.Payee is { } payee && !FreezeMark.IsPayee(payee))
+            return Malformed("payee must be an address");
         return freeze.Certificate.Length <= Approval.CertificateLimit && freeze.Signature.Length <= Approval.SignatureLimit
             ? default(Done)
             : Malformed("certificate or signature is too long");
@@ -53,12 +57,11 @@ public static class FreezeCheck
         [.. policy.Permissions.Select(grant => CertificateIdentity.Parse(grant.Identity).Value.Name)];
 
     // A passkey needs no own key beside it: a freeze signs nothing.
-    private static bool IsSigned(KeyFreeze freeze, RoleCertificate signer, KeyPolicy policy)
+    internal static bool IsSigned(byte[] statement, ReadOnlySpan<byte> signature, RoleCertificate signer, KeyPolicy policy)
     {
-        var statement = freeze.Statement();
         if (policy.Passkeys?.Find(PolicyAdmin.Of(signer)) is not { } passkey)
-            return AdminSignature.Verifies(policy, signer, statement, freeze.Signature.Span);
-        return PasskeyAssertion.Fault(freeze.Signature.Span, statement, passkey.Origin, signer.Key, policy.Passkeys.IsDeviceBound) is null;
+            return AdminSignature.Verifies(policy, signer, statement, signature);
+        return PasskeyAssertion.Fault(signature, statement, passkey.Origin, signer.Key, policy.Passkeys.IsDeviceBound) is null;
     }
 
     private static Refusal Malformed(string why) => new(RefusalCode.ApprovalMalformed, $"a freeze's {why}");

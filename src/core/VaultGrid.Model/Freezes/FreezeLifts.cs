@@ -33,7 +33,7 @@ public sealed class FreezeLifts
     public ulong HighestRound(string? client) => Next(client).Round + MaxStep;
 
     /// <summary>True for a freeze that was lifted.</summary>
-    public bool Contains(FreezeMark mark) => mark.Round < Next(mark.Client).Round;
+    public bool Contains(FreezeMark mark) => mark.Payee is null && mark.Round < Next(mark.Client).Round;
 
     /// <summary>The lifts of a policy that also lifts this freeze.</summary>
     public FreezeLifts Lifting(string? client, ulong round) => Contains(new(client, round)) ? this : new([new(client, round), .. _lifted]);

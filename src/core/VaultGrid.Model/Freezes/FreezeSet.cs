@@ -1,10 +1,12 @@
 using System.Collections.Immutable;
+using VaultGrid.Model.Effects;
 using VaultGrid.Model.Json;
+using VaultGrid.Model.Rules;
 using VaultGrid.Model.Wire;
 
 namespace VaultGrid.Model;
 
-/// <summary>Freezes, at most one for each key and for each of its clients. Immutable, and equal by content.</summary>
+/// <summary>Freezes, at most one for each key, and for each of its clients and removed payees. Immutable, and equal by content.</summary>
 public sealed record FreezeSet
 {
     // Leaves room in a request of 64 KiB, and in a ceremony's message of 80.
@@ -16,7 +18,7 @@ public sealed record FreezeSet
     /// <summary>No freezes.</summary>
     public static FreezeSet None { get; } = Of([]);
 
-    /// <summary>Those of whole keys first.</summary>
+    /// <summary>Those of whole keys first, and removals last.</summary>
     public ImmutableArray<KeyFreeze> All { get; }
 
     /// <summary>True where there are none.</summary>
@@ -26,8 +28,12 @@ public sealed record FreezeSet
     public static FreezeSet Of(IEnumerable<KeyFreeze> freezes) =>
         new(
             freezes
-                .GroupBy(freeze => (freeze.Key, freeze.Mark.Client), (_, same) => same.MaxBy(freeze => freeze.Mark.Round)!)
-                .OrderBy(freeze => freeze.Mark.Client, StringComparer.Ordinal)
+                .GroupBy(
+                    freeze => (freeze.Key, freeze.Mark.Client, freeze.Mark.Payee),
+                    (_, same) => same.MaxBy(freeze => freeze.Mark.Round)!
+                )
+                .OrderBy(freeze => freeze.Mark.Payee, StringComparer.Ordinal)
+                .ThenBy(freeze => freeze.Mark.Client, StringComparer.Ordinal)
                 .ThenBy(freeze => freeze.Key.ToString(), StringComparer.Ordinal)
                 .ToImmutableArray()
         );
@@ -39,18 +45,32 @@ public sealed record FreezeSet
     public FreezeSet OfKey(Hash256 key) => Where(freeze => freeze.Key == key);
 
     /// <summary>Those of one key that its policy has not lifted.</summary>
-    public FreezeSet InForce(Hash256 key, KeyPolicy policy) => Where(freeze => freeze.Key == key && !policy.Lifts.Contains(freeze.Mark));
+    public FreezeSet InForce(Hash256 key, KeyPolicy policy) => Where(freeze => freeze.Key == key && !freeze.Mark.IsEndedBy(policy));
 
     /// <summary>These without the freezes of one key that its policy has lifted.</summary>
-    public FreezeSet WithoutLifted(Hash256 key, KeyPolicy policy) =>
-        Where(freeze => freeze.Key != key || !policy.Lifts.Contains(freeze.Mark));
+    public FreezeSet WithoutLifted(Hash256 key, KeyPolicy policy) => Where(freeze => freeze.Key != key || !freeze.Mark.IsEndedBy(policy));
 
     /// <summary>Refuses a use that any of them forbids; <c>key.frozen</c>.</summary>
     /// <param name="clients">The names of the clients on whose word the key would be used.</param>
     public Refusal? Forbids(IEnumerable<string> clients) =>
-        All.FirstOrDefault(freeze => freeze.Mark.Client is not { } client || clients.Contains(client)) is { } stop
+        All.FirstOrDefault(freeze => freeze.Mark.Payee is null && (freeze.Mark.Client is not { } client || clients.Contains(client)))
+            is { } stop
             ? new Refusal(RefusalCode.KeyFrozen, $"{stop.Mark.Subject} is frozen until the key's quorum lifts that")
             : null;
+
+    /// <summary>Refuses a signature that benefits a removed payee; <c>policy.rules</c>.</summary>
+    /// <param name="effects">What the signature lets happen; read only where a payee is removed.</param>
+    public Refusal? ForbidsPaying(Func<IEnumerable<Effect>> effects)
+    {
+        ArgumentNullException.ThrowIfNull(effects);
+        List<string> removed = [.. All.Select(freeze => freeze.Mark.Payee).OfType<string>().Select(RuleNames.MatchKeyOf)];
+        return removed.Count > 0 && effects().Any(IsRemoved)
+            ? new Refusal(RefusalCode.PolicyRules, "the key's rules do not permit this: its quorum has removed the payee")
+            : null;
+
+        bool IsRemoved(Effect effect) =>
+            (effect.Beneficiary ?? effect.Contract) is { } gains && removed.Contains(RuleNames.MatchKeyOf(gains));
+    }
 
     /// <summary>As many as a request or a message can carry, which is about 40. Too many must not stop a restore.</summary>
     public FreezeSet Fitting()

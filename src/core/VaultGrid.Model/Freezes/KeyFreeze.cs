@@ -7,6 +7,7 @@ namespace VaultGrid.Model;
 
 /// <summary>
 /// One administrator's order that a key sign nothing, or nothing for one client, until a policy lifts it (Enclave/SPEC.md, "Freezes").
+/// A <see cref="PayeeRemoval"/> travels in the same form.
 /// </summary>
 /// <param name="Key">The hash of the key's creation record.</param>
 /// <param name="Mark">What is frozen, and for which time.</param>
@@ -18,6 +19,9 @@ public sealed record KeyFreeze(Hash256 Key, FreezeMark Mark, string Reason)
 
     /// <summary>Over <see cref="Statement"/>, in the forms of <see cref="Approval.Signature"/>.</summary>
     public ReadOnlyMemory<byte> Signature { get; init; }
+
+    /// <summary>In a removal: the quorum's approvals, in place of reason, certificate and signature.</summary>
+    public IReadOnlyList<RemovalApproval> Approvals { get; init; } = [];
 
     /// <summary>A freeze of the lowest round, which lacks only certificate and signature. Follow it with <see cref="Dated"/>.</summary>
     /// <param name="key">The hash of the key's creation record.</param>
@@ -72,17 +76,23 @@ public sealed record KeyFreeze(Hash256 Key, FreezeMark Mark, string Reason)
         ArgumentNullException.ThrowIfNull(writer);
         ArgumentNullException.ThrowIfNull(freeze);
         FreezeMark.Write(writer.Hash(freeze.Key), freeze.Mark);
-        writer.Text(freeze.Reason).Bytes(freeze.Certificate.Span).Bytes(freeze.Signature.Span);
+        if (freeze.Mark.Payee is null)
+            writer.Text(freeze.Reason).Bytes(freeze.Certificate.Span).Bytes(freeze.Signature.Span);
+        else
+            writer.List(freeze.Approvals, RemovalApproval.Write);
     }
 
     /// <summary>Reads what <see cref="Write"/> wrote.</summary>
     public static KeyFreeze Read(ref WireReader reader)
     {
-        var freeze = new KeyFreeze(reader.Hash(), FreezeMark.Read(ref reader), reader.Text(3 * Rejection.ReasonLimit))
-        {
-            Certificate = reader.Bytes(Approval.CertificateLimit).ToArray(),
-            Signature = reader.Bytes(Approval.SignatureLimit).ToArray(),
-        };
+        var (key, mark) = (reader.Hash(), FreezeMark.Read(ref reader));
+        var freeze = mark.Payee is not null
+            ? PayeeRemoval.Of(key, mark, reader.List(Approval.Limit, RemovalApproval.Read))
+            : new KeyFreeze(key, mark, reader.Text(3 * Rejection.ReasonLimit))
+            {
+                Certificate = reader.Bytes(Approval.CertificateLimit).ToArray(),
+                Signature = reader.Bytes(Approval.SignatureLimit).ToArray(),
+            };
         if (FreezeCheck.Form(freeze).Refusal is { } malformed)
             reader.Fail(malformed.Detail);
         return freeze;

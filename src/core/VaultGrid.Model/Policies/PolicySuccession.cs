@@ -35,6 +35,9 @@ public static class PolicySuccession
         return request is SignRequest && policy.Kept.Policies.Contains(request.Policy);
     }
 
+    /// <summary>False for a policy that has ended all signing requests that were open before it.</summary>
+    public static bool KeepsRequests(this KeyPolicy policy) => policy is { Kept.IsEmpty: false };
+
     /// <summary>The number of the oldest policy whose signing requests are still open; its own where it has ended all.</summary>
     public static ulong OldestKept(this KeyPolicy policy)
     {

@@ -53,5 +53,20 @@ internal static class FreezeBookAccess
             var next = FreezeSet.Of([.. state.Freezes.All, .. more.All]);
             return next == state.Freezes ? state : state.With(new FreezeBook(next));
         }
+
+        /// <summary>The state without the removals that policies have carried out, so that a payee can be added again.</summary>
+        public VaultState WithoutCarriedOutRemovals()
+        {
+            var left = state.Freezes.Where(freeze =>
+                freeze.Mark.Payee is null
+                || !state.Keys.Find(freeze.Key).Is(out var key, out _)
+                || !key.Policies.HaveCarriedOut(freeze.Mark)
+            );
+            return ReferenceEquals(left, state.Freezes) ? state : state.With(new FreezeBook(left));
+        }
     }
+
+    /// <summary>True for a removal whose payee some later policy doesn't list, even if the one in force does again.</summary>
+    public static bool HaveCarriedOut(this PolicyChain policies, FreezeMark mark) =>
+        mark.Payee is not null && policies.All.Any(policy => policy.Number >= mark.Round && mark.IsEndedBy(policy));
 }

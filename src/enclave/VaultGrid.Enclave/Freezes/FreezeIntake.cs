@@ -6,6 +6,8 @@ internal static class FreezeIntake
     /// <summary>The step that stores it; none where it, or a later one of its subject, is here already.</summary>
     public static Outcome<Step<Done>> Take(KeyFreeze freeze, PolicyChain policies, VaultState state)
     {
+        if (policies.HaveCarriedOut(freeze.Mark))
+            return new Refusal(RefusalCode.PolicySuperseded, $"a policy has carried out this removal of {freeze.Mark.Subject}");
         var kept = state.Freezes.InForce(freeze.Key, policies.Current).All.FirstOrDefault(one => one.Mark.Covers(freeze.Mark));
 
         // One that can't be verified any more gives way to one that can, so that new holders take it.
@@ -33,7 +35,13 @@ internal static class FreezeIntake
         new(AuditActions.Freeze)
         {
             Key = freeze.Key,
-            Approvals = [Hash256.Sha256(freeze.Certificate.Span)],
+            Approvals =
+            [
+                .. freeze
+                    .Approvals.Select(given => given.Approval.Certificate)
+                    .DefaultIfEmpty(freeze.Certificate)
+                    .Select(der => Hash256.Sha256(der.Span)),
+            ],
             Subject = $"{freeze.Mark.Subject}: {freeze.Reason}",
         };
 }

@@ -22,7 +22,5 @@ internal sealed class FreezeModule : IEnclaveModule
         context.Change(state => state.Keys.Find(call.Freeze.Key).Then(key => FreezeIntake.Take(call.Freeze, key.Policies, state)));
 
     private static FreezeSet InForce(VaultState state) =>
-        state.Freezes.Where(freeze =>
-            state.Keys.Find(freeze.Key).Is(out var key, out _) && !key.Policies.Current.Lifts.Contains(freeze.Mark)
-        );
+        state.Freezes.Where(freeze => state.Keys.Find(freeze.Key).Is(out var key, out _) && !freeze.Mark.IsEndedBy(key.Policies.Current));
 }

@@ -38,8 +38,11 @@ internal sealed class RuleGate(LimitKeeper limits, KeySigner signer, NonceKeeper
             asker = asker with { IsKept = true };
 
         // A freeze holds from when it is on disk, and a lift from when it has its witnesses.
-        if (context.Coming.Freezes.InForce(key.Hash, key.Policies.Current).Forbids(asker.Clients) is { } frozen)
+        var freezes = context.Coming.Freezes.InForce(key.Hash, key.Policies.Current);
+        if (freezes.Forbids(asker.Clients) is { } frozen)
             return frozen;
+        if (freezes.ForbidsPaying(() => reading().Effects) is { } removed)
+            return removed;
 
         return request?.Request is SignRequest { Keepers: not null }
             ? nonces.Keep(key, request, reading(), signers, AskRules, context).Refusal

@@ -34,6 +34,10 @@ internal sealed class CallContext(EnclaveCallKind kind, SealedVault vault)
                     return PhaseTable.Refused(state.Phase, $"{kind} calls");
                 if (!decide(state).Is(out var step, out var refusal))
                     return refusal;
+
+                // Here, because policies arrive by many calls.
+                if (!ReferenceEquals(step.Next.Keys, state.Keys))
+                    step = step with { Next = step.Next.WithoutCarriedOutRemovals() };
                 return ReferenceEquals(step.Next, state) || step.Note is not null
                     ? step
                     : step with

@@ -33,6 +33,10 @@ public interface IApprovalRequestGrain : IGrainWithStringKey
     [Alias("withdraw")]
     Task<Answer<RequestReport>> WithdrawAsync(SubmitRequest command, string why, CancellationToken cancellationToken);
 
+    /// <summary>Closes an open change of a policy for the caller who filed it.</summary>
+    [Alias("withdraw-change")]
+    Task<Answer<RequestReport>> WithdrawChangeAsync(string caller, CancellationToken cancellationToken);
+
     /// <summary>
     /// Removes the request and its session's journal, if it expired before a moment: nobody can have it carried out any more.
     /// </summary>

@@ -3,7 +3,7 @@ using Orleans.Concurrency;
 namespace VaultGrid.Grains;
 
 /// <summary>
-/// Lists the latest changes that were filed for a key's policy, so that they can wait for each other. Its key is the key's hash.
+/// Lists the latest changes that were filed for a key's policy, so that one's end reaches the others. Its key is the key's hash.
 /// </summary>
 [Alias("vg.key-changes.v1")]
 public interface IKeyChangesGrain : IGrainWithStringKey
@@ -20,7 +20,7 @@ public interface IKeyChangesGrain : IGrainWithStringKey
     [Alias("find-policy")]
     Task<PolicyNews> FindPolicyAsync(Hash256 policy, CancellationToken cancellationToken);
 
-    /// <summary>Has the other open changes look whether it is their turn, or whether they are overtaken.</summary>
+    /// <summary>Has the other open changes look whether they are overtaken.</summary>
     [Alias("notice-end"), OneWay]
     Task NoticeEndAsync(RequestId ended, CancellationToken cancellationToken);
 }

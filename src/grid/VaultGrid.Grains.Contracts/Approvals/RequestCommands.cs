@@ -9,7 +9,12 @@ public sealed record SubmitRequest(
     [property: Id(0)] ReadOnlyMemory<byte> Request,
     [property: Id(1)] ReadOnlyMemory<byte> Document,
     [property: Id(2)] string Caller
-);
+)
+{
+    /// <summary>Where the grid files a change again: the request that was overtaken.</summary>
+    [Id(3)]
+    public RequestId? RefiledFrom { get; init; }
+}
 
 /// <summary>An administrator's approval.</summary>
 /// <param name="Certificate">Their certificate, DER.</param>

@@ -106,6 +106,14 @@ public sealed record RequestReport
     [Id(41), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public WebhookOwner? Executor { get; init; }
 
+    /// <summary>For a change that another has overtaken: the request that the grid has filed in its place.</summary>
+    [Id(42), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public RequestId? RefiledAs { get; init; }
+
+    /// <summary>For that request: the one that was overtaken.</summary>
+    [Id(43), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public RequestId? RefiledFrom { get; init; }
+
     /// <summary>The members that still lack a change that is done. Told with each answer about one request, and never stored.</summary>
     [Id(23), JsonIgnore]
     public ImmutableArray<NodeId> Behind { get; init; } = [];

@@ -16,7 +16,8 @@ internal sealed partial class ApprovalRequestGrain(
     RequestHandling handling,
     RequestRejection rejection,
     RequestComparisons comparisons,
-    ChangeQueue changes,
+    FiledChangeList changes,
+    OpenChanges openChanges,
     IRequestPayments payments,
     IExecutionRights rights,
     IOptions<GridGrainOptions> options,
@@ -57,6 +58,9 @@ internal sealed partial class ApprovalRequestGrain(
 
     public Task<Answer<RequestReport>> WithdrawAsync(SubmitRequest command, string why, CancellationToken cancellationToken) =>
         HandleAsync(stored => handling.WithdrawAsync(stored, command, why, cancellationToken), cancellationToken);
+
+    public Task<Answer<RequestReport>> WithdrawChangeAsync(string caller, CancellationToken cancellationToken) =>
+        HandleAsync(stored => openChanges.WithdrawAsync(stored, caller), cancellationToken);
 
     public Task<Answer<RequestReport>> ExecuteAsync(CancellationToken cancellationToken) =>
         HandleAsync(stored => handling.ExecuteAsync(stored, cancellationToken), cancellationToken);

@@ -7,7 +7,7 @@ internal sealed class Inbox(
     RequestReader reader,
     PolicyView policies,
     ApprovalScreen screen,
-    ChangeQueue changes,
+    OpenChanges changes,
     TimeProvider time
 )
 {
@@ -57,7 +57,7 @@ internal sealed class Inbox(
     private async Task<bool> IsOvertakenAsync(Request request, RequestReport report, CancellationToken cancellationToken)
     {
         if (request is not SignRequest { Key: var key })
-            return await changes.ObstacleAsync(request, report, cancellationToken) is { Code: RefusalCode.PolicySuperseded };
+            return await changes.HasEndedAsync(request, report, cancellationToken);
 
         // Looking for its policy first brings one that another site has put in force.
         _ = await policies.FindAsync(grains, request, cancellationToken);

@@ -8,7 +8,8 @@ internal sealed class RequestHandling(
     RequestFiling filing,
     ApprovalGathering gathering,
     RequestExecution execution,
-    ChangeQueue changes,
+    OpenChanges changes,
+    ApprovedRemovals removals,
     SessionJournals journals,
     TimeProvider time
 )
@@ -17,7 +18,11 @@ internal sealed class RequestHandling(
     {
         if (!(await filing.FileAsync(stored, command, cancellationToken)).Is(out var report, out var refusal))
             return refusal;
-        return stored.Report is null ? await stored.SaveAsync(report) : report;
+        if (stored.Report is not null)
+            return report;
+        return await changes.CheckBasisAsync(stored.Request, report, cancellationToken) is { } ahead
+            ? ahead
+            : await stored.SaveAsync(report);
     }
 
     public async Task<Answer<RequestReport>> ApproveAsync(StoredRequest stored, GivenApproval approval, CancellationToken cancellationToken)
@@ -26,7 +31,13 @@ internal sealed class RequestHandling(
             return refusal;
         if (await filing.ClosedAsync(stored, report, cancellationToken) is { } closed)
             return closed;
-        return await gathering.AddAsync(stored, report, [approval], cancellationToken);
+        if (await changes.SettleAsync(stored, cancellationToken) is { } ended)
+            return ended;
+        if (await changes.CheckBasisAsync(stored.Request, report, cancellationToken) is { } unfounded)
+            return unfounded;
+        var approved = await gathering.AddAsync(stored, report, [approval], cancellationToken);
+        await removals.ActAsync(stored, cancellationToken);
+        return approved;
     }
 
     public Task<Answer<RequestReport>> ExecuteAsync(StoredRequest stored, CancellationToken cancellationToken) =>
@@ -36,10 +47,6 @@ internal sealed class RequestHandling(
                 return refusal;
             if (await filing.ClosedAsync(stored, report, cancellationToken) is { } closed)
                 return closed;
-
-            // Enclaves would end a change that comes before its turn.
-            if (await changes.ObstacleAsync(stored.Request, report, cancellationToken) is { Code: RefusalCode.PolicyWaiting } waiting)
-                return waiting;
             return await execution.ExecuteAsync(stored, report, tried: null, cancellationToken);
         });
 
@@ -68,6 +75,7 @@ internal sealed class RequestHandling(
     /// <summary>Stores what time and other changes have made of the request.</summary>
     public async Task<Answer<RequestReport>> SettleAsync(StoredRequest stored, CancellationToken cancellationToken)
     {
+        await removals.ActAsync(stored, cancellationToken);
         _ = await changes.SettleAsync(stored, cancellationToken);
         return await stored.SettleAsync();
     }

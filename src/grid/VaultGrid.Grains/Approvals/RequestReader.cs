@@ -4,7 +4,7 @@ namespace VaultGrid.Grains.Approvals;
 internal sealed class RequestReader(
     RequestRecords records,
     LapsedApprovals lapsed,
-    ChangeQueue changes,
+    FiledChangeList changes,
     ApprovalInstruments instruments,
     TimeProvider time
 )

@@ -9,7 +9,7 @@ internal sealed class StoredRequest(
     RequestId id,
     RequestRecord found,
     RequestRecords records,
-    ChangeQueue changes,
+    FiledChangeList changes,
     ApprovalInstruments instruments,
     TimeProvider time
 ) : ITriedNode

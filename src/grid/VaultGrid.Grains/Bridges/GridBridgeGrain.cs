@@ -11,7 +11,7 @@ internal sealed class GridBridgeGrain(
     RequestDesk requests,
     RequestReader reader,
     Inbox inbox,
-    ChangeQueue changes,
+    FiledChangeList changes,
     IRequestHistory history,
     SiteWatch sites
 ) : Grain, IGridBridgeGrain

@@ -57,6 +57,13 @@ internal sealed class FreezeCourier(
         return [.. holders.Where((_, place) => answers[place].Refusal is null)];
     }
 
+    /// <summary>How many holders know a policy that has carried a removal out.</summary>
+    public async Task<int> CountCarriedOutAsync(KeyFreeze removal, ImmutableArray<NodeId> holders)
+    {
+        var answers = await Task.WhenAll(holders.Select(node => AskAsync(node, new FreezeCall(removal), options.Value.StatusTimeout)));
+        return answers.Count(answer => answer.Refusal?.Code == RefusalCode.PolicySuperseded);
+    }
+
     private async Task<ImmutableArray<NodeReport>> ReportsAsync(ClusterId cluster) =>
         (await grains.GetGrain<IClusterGrain>(cluster.ToString()).GetNodesAsync(CancellationToken.None)).Nodes;
 

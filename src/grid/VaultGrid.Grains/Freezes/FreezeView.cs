@@ -2,6 +2,7 @@ using Microsoft.Extensions.Options;
 using VaultGrid.Enclave.Contracts;
 using VaultGrid.Grains.Approvals;
 using VaultGrid.Grains.Authorities;
+using VaultGrid.Model.Effects;
 
 namespace VaultGrid.Grains.Freezes;
 
@@ -43,6 +44,16 @@ internal sealed class FreezeView(
         return (await GetAsync(fresh: true)).OfKey(key).Forbids(clients);
     }
 
+    /// <summary>Refuses a signature for a payee whom the key's quorum has removed; <c>policy.rules</c>.</summary>
+    public async ValueTask<Refusal?> CheckPayeesAsync(SignRequest request, ReadOnlyMemory<byte> document)
+    {
+        if ((await GetAsync(fresh: false)).OfKey(request.Key).All.All(freeze => freeze.Mark.Payee is null))
+            return null;
+        return (await GetAsync(fresh: true))
+            .OfKey(request.Key)
+            .ForbidsPaying(() => RequestReadings.Of(request, document.Span, TokenBook.BuiltIn).SelectMany(reading => reading.Effects));
+    }
+
     /// <summary>An early check that signing repeats. Costs no call if the last copy, however old, has no freeze of the key.</summary>
     public async ValueTask<Refusal?> CheckKnownAsync(Hash256 key, string client)
     {
@@ -71,10 +82,29 @@ internal sealed class FreezeView(
         return null;
     }
 
+    /// <summary>The first of these lifted marks whose subject was frozen again since.</summary>
+    public async Task<FreezeMark?> FindRefrozenAsync(Hash256 key, IEnumerable<FreezeMark> lifted)
+    {
+        foreach (var mark in lifted)
+        {
+            if (
+                (await Grain.ListAsync(CancellationToken.None)).All.Any(one =>
+                    one.Key == key && one.Mark().Covers(mark) && one.Mark() != mark
+                )
+            )
+                return mark;
+        }
+
+        return null;
+    }
+
     /// <summary>Follows a change that is done: it may have lifted a freeze, or have given a frozen key to a node.</summary>
     public async Task FollowAsync(Request done)
     {
-        if (done is RestoreKeyRequest or RestoreSharedKeyRequest || !(await GetAsync(fresh: false)).IsEmpty)
+        if (
+            done is RestoreKeyRequest or RestoreSharedKeyRequest or ChangePolicyRequest { Removes: not [] }
+            || !(await GetAsync(fresh: false)).IsEmpty
+        )
             await Grain
                 .SpreadAsync(done.ExistingKey(), CancellationToken.None)
                 .EndsWithinAsync(options.Value.EnclaveTimeout, time, CancellationToken.None);

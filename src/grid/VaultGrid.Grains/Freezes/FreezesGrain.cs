@@ -68,11 +68,22 @@ internal sealed class FreezesGrain(
         await ChangeAsync(state => state.WithoutLifted(key, policy));
         var (holders, faulty) = await courier.HoldersAsync(key, cluster);
 
+        // A removal stays well signed after its payee was added again, so only more holders than may lie show that it stands.
+        bool MayStand(KeyFreeze freeze) =>
+            !freeze.Mark.IsEndedBy(policy) && (freeze.Mark.Payee is null || heard.Count(told => told.Mark == freeze.Mark) > faulty);
+
         // One node may lie. Holders also know the earlier policies, under which a freeze may have been signed.
-        foreach (var freeze in Unknown(heard).Where(freeze => !policy.Lifts.Contains(freeze.Mark)))
+        foreach (var freeze in Unknown(heard).Where(MayStand))
         {
             if (FreezeCheck.Under(policy, freeze).Refusal is null || (await courier.BringAsync(freeze, holders)).Length > faulty)
                 await ChangeAsync(state => state.With(freeze, cluster, policy, time.GetUtcNow()));
+        }
+
+        // This grid may have missed the policy between a payee's removal and their return.
+        foreach (var removal in kept.State.Of(key).Where(report => report.Mark().Payee is not null && !isNew))
+        {
+            if (await courier.CountCarriedOutAsync(removal.Freeze.Read(), holders) > faulty)
+                await ChangeAsync(state => state with { All = state.All.Remove(removal) });
         }
 
         return await Task.WhenAll(kept.State.Of(key).Select(BringAsync));
@@ -102,7 +113,10 @@ internal sealed class FreezesGrain(
         var latest = (ulong)(time.GetUtcNow() + MaxClockError).ToUnixTimeSeconds();
         return freeze.Mark.Round <= Math.Max(next, latest)
             ? null
-            : new Refusal(RefusalCode.InputMalformed, "a freeze's round is its time in Unix seconds, and this one is more than a day ahead");
+            : new Refusal(
+                RefusalCode.InputMalformed,
+                "a freeze's round is its time in Unix seconds, and this one is more than a day ahead"
+            );
     }
 
     // Enclaves go by the policy alone, so it is here that a revoked administrator is kept from freezing.

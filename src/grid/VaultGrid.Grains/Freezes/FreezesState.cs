@@ -15,7 +15,7 @@ internal sealed record FreezesState
     public IEnumerable<FreezeReport> Of(Hash256 key) => All.Where(report => report.Key == key);
 
     /// <summary>The freeze that stands for the subject of this one.</summary>
-    public FreezeReport? Find(KeyFreeze freeze) => Of(freeze.Key).LastOrDefault(report => report.Mark().Client == freeze.Mark.Client);
+    public FreezeReport? Find(KeyFreeze freeze) => Of(freeze.Key).LastOrDefault(report => report.Mark().HasSubjectOf(freeze.Mark));
 
     /// <summary>True where the holders are brought a freeze of that subject whose round is no lower.</summary>
     public bool Covers(KeyFreeze freeze) => Find(freeze)?.Freeze.Read().Mark.Covers(freeze.Mark) == true;
@@ -26,6 +26,8 @@ internal sealed record FreezesState
         var report = ReportOf(freeze, cluster, now);
         if (Find(freeze) is not { } known)
             return this with { All = All.Add(report) };
+        if (freeze.Mark.Payee is not null)
+            return Covers(freeze) ? this : this with { All = All.Replace(known, report) };
         ImmutableArray<Hash256> earlier = [.. known.Repeated?.Earlier ?? [], HashOf(known.Newest())];
         if (earlier.Contains(HashOf(freeze)))
             return this;
@@ -44,7 +46,7 @@ internal sealed record FreezesState
 
     public FreezesState WithoutLifted(Hash256 key, KeyPolicy policy)
     {
-        var left = All.RemoveAll(report => report.Key == key && policy.Lifts.Contains(report.Mark()));
+        var left = All.RemoveAll(report => report.Key == key && report.Mark().IsEndedBy(policy));
         return left.Length == All.Length ? this : this with { All = left };
     }
 

@@ -33,6 +33,7 @@ internal static class RequestDecisions
             Clusters = request.Request.Clusters?.All ?? [],
             State = RequestState.Open,
             Caller = command.Caller,
+            RefiledFrom = command.RefiledFrom,
             Filed = now,
             Changed = now,
             Expires = request.Request.Expires,

@@ -52,7 +52,7 @@ internal sealed class KeySafetyGrain(
     private async Task<ImmutableArray<KeySafety>> WithFreezesAsync(ImmutableArray<KeySafety> keys)
     {
         var spread = await GrainFactory.GetGrain<IFreezesGrain>(IGridGrain.Key).SpreadAsync(key: null, CancellationToken.None);
-        var freezes = spread.Value!.All.ToLookup(freeze => freeze.Key);
+        var freezes = spread.Value!.All.Where(report => report.Mark().Payee is null).ToLookup(freeze => freeze.Key);
         return [.. keys.Select(key => freezes.Contains(key.Key) ? key with { Freezes = new([.. freezes[key.Key]]) } : key)];
     }
 

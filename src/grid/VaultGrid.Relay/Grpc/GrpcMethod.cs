@@ -37,6 +37,7 @@ internal sealed class GrpcMethod
         new(RequestOperations.SubmitRequest),
         new(RequestOperations.ApproveRequest),
         new(RequestOperations.RejectRequest),
+        new(RequestOperations.WithdrawRequest),
         new(RequestOperations.AddComparison),
         new(RequestOperations.ExecuteRequest),
         new(RequestOperations.ExecuteApproved),

@@ -3,7 +3,6 @@ using VaultGrid.Ceremony.Approvals;
 using VaultGrid.Cli.Approvers;
 using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Requests;
-using VaultGrid.Client;
 
 namespace VaultGrid.Cli.Approvals;
 
@@ -39,38 +38,32 @@ internal sealed class ApproveCommand()
 
     protected override async Task<Report> DecideAsync(Invocation run, Sitting sitting, PendingRequest request, bool submits)
     {
-        var hashes = CheckHash(run, request);
+        CheckHash(run, request);
         request.CheckApprovable(run);
 
-        var (approval, isSignOnly) = run.IsGiven(Admin.Signature) ? (TakeIn(run, request), false) : await SignAsync(run, sitting, request);
+        // Without a grid only the enclaves check on top of which policy a change is approved.
+        var check = submits || request.Status is not null ? await KeyCheck.OfChangeAsync(run, request.File) : null;
+        if (check?.Objection is { } objection)
+            throw CommandEndedException.Refused(objection);
+
+        var (approval, isSignOnly) = run.IsGiven(Admin.Signature)
+            ? (TakeIn(run, request), false)
+            : await SignAsync(run, sitting, request, check);
         var identity = ApprovalFile.CertificateOf(approval).Identity;
         var json = new JsonObject { ["approver"] = identity.Uri, ["approval"] = ApprovalFile.ToJson(approval) };
         var report = Decided(run, request, json, $"{identity} approved request {request.Id}", ApprovalFile.ToText(approval, isSignOnly));
         if (!submits)
             return report;
 
-        var others = (await KeyCheck.OfChangeAsync(run, request.File)).Alternatives;
-        var status = await SubmitAsync(run, request, approval);
-
-        // A file is shown without the grid's queue, so nobody has read that it has other places.
-        await AnswerAlternativesAsync(
-            run,
-            report,
-            others,
-            hash => request.Status is not null && (hashes is [] || hashes.Contains(hash)),
-            other => SubmitAsync(run, other, Approver.Approve(other.File.Request, sitting.Signer, sitting.Key).OrEnd())
+        var status = await FiledRequests.SendAsync(run, request.File, () =>
+            run.Grid.ApproveAsync(request.Id, ApprovalFile.ForGrid(approval), run.Cancellation).OrEnd()
         );
         json["status"] = await ListedRequests.JsonAsync(run, status, request.File);
         return report.Field("the request has", status.Approvals == 1 ? "1 approval" : $"{status.Approvals} approvals");
     }
 
-    private static Task<RequestStatus> SubmitAsync(Invocation run, PendingRequest request, Approval approval) =>
-        FiledRequests.SendAsync(run, request.File, () =>
-            run.Grid.ApproveAsync(request.Id, ApprovalFile.ForGrid(approval), run.Cancellation).OrEnd()
-        );
-
     // An id is the requester's choice and binds no bytes: a relay can answer with any request under it. Only a reader or a hash notices.
-    private List<Hash256> CheckHash(Invocation run, PendingRequest request)
+    private void CheckHash(Invocation run, PendingRequest request)
     {
         var hashes = run.Get(_hashes)
             .Select(text =>
@@ -86,13 +79,17 @@ internal sealed class ApproveCommand()
             throw CommandEndedException.Refused(
                 new Refusal(RefusalCode.RequestConflict, $"request {request.Id} has the hash {request.Hash}, which no --hash names")
             );
-        return hashes;
     }
 
-    private async Task<(Approval Approval, bool IsSignOnly)> SignAsync(Invocation run, Sitting sitting, PendingRequest request)
+    private async Task<(Approval Approval, bool IsSignOnly)> SignAsync(
+        Invocation run,
+        Sitting sitting,
+        PendingRequest request,
+        KeyCheck? check
+    )
     {
         var certificate = sitting.Signer;
-        Confirmation.Ask(run, await DescribeAsync(run, request), run.Get(Yes), $"approve as {certificate.Identity}?");
+        Confirmation.Ask(run, await DescribeAsync(run, request, check), run.Get(Yes), $"approve as {certificate.Identity}?");
         var (document, key) = (request.File.Request, sitting.Key);
         var approval = Approver.Approve(document, certificate, key).OrEnd();
 

@@ -9,15 +9,10 @@ internal static class ChangeContext
 {
     private const int MaxWaitingShown = 50;
 
-    public static async Task AddAsync(Invocation run, Report report, PendingRequest request)
+    public static async Task AddAsync(Invocation run, Report report, PendingRequest request, KeyCheck check)
     {
         if (request.File.Request.Request is not ChangePolicyRequest change)
             return;
-        var check = await KeyCheck.OfChangeAsync(run, request.File);
-        if (!check.IsListed)
-            report.Field("other changes", "not known: this change may be filed for other places too, which 'vaultgrid key changes' shows");
-        foreach (var fact in check.Facts)
-            report.Field(fact.Label, fact.Value);
         foreach (var warning in check.IsVerified ? check.Warnings : [])
             report.Field("warning", warning);
         try

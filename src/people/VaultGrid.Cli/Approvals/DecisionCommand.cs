@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
+using VaultGrid.Cli.Approvers;
 using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Requests;
-using VaultGrid.WebConsole;
 
 namespace VaultGrid.Cli.Approvals;
 
@@ -58,50 +58,15 @@ internal abstract class DecisionCommand(string name, string noun, string descrip
     protected abstract Task<Report> DecideAsync(Invocation run, Sitting sitting, PendingRequest request, bool submits);
 
     /// <summary>The request as it is shown before the question.</summary>
-    protected async Task<Report> DescribeAsync(Invocation run, PendingRequest request)
+    protected async Task<Report> DescribeAsync(Invocation run, PendingRequest request, KeyCheck? check = null)
     {
         var view = request.Status is { } status
             ? await _names.AskAsync(run, request.File.Request, status)
             : _names.Read(run, request.File.Request, request.Path);
         var report = new Report(new JsonObject()).AddAll(RequestText.Lines(request.File, run.Now, view));
-        if (request.Status is not null)
-            await ChangeContext.AddAsync(run, report, request);
+        if (check is not null || request.Status is not null)
+            await ChangeContext.AddAsync(run, report, request, check ?? await KeyCheck.OfChangeAsync(run, request.File));
         return report;
-    }
-
-    /// <summary>Gives the same answer to the same change at its other places.</summary>
-    /// <param name="run">The command.</param>
-    /// <param name="report">Gets a line for each.</param>
-    /// <param name="others">As they were before the first answer, which may have ended them.</param>
-    /// <param name="maySign">False for a hash that the options rule out.</param>
-    /// <param name="answer">Signs and submits.</param>
-    protected async Task AnswerAlternativesAsync(
-        Invocation run,
-        Report report,
-        IEnumerable<Alternative> others,
-        Predicate<Hash256> maySign,
-        Func<PendingRequest, Task> answer
-    )
-    {
-        foreach (var (id, hash) in others)
-        {
-            var other = await PendingRequest.FetchAsync(run, id);
-            var isAnswered = other.Hash == hash && maySign(hash) && !run.IsGiven(Admin.Signature);
-            try
-            {
-                if (isAnswered)
-                    await answer(other);
-            }
-            catch (CommandEndedException ended) when (ended.Code is "policy.superseded" or "request.expired" or "request.rejected")
-            {
-                continue;
-            }
-
-            report.Field("also filed as", isAnswered ? $"{id}, which has your {noun} too" : $"{id}, which still lacks your {noun}");
-            (report.Json["alternatives"] ??= new JsonArray())
-                .AsArray()
-                .Add((JsonNode)new JsonObject { ["request"] = $"{id}", ["answered"] = isAnswered });
-        }
     }
 
     /// <summary>Says what was signed, and writes it where <c>--out</c> says.</summary>
@@ -128,7 +93,7 @@ internal abstract class DecisionCommand(string name, string noun, string descrip
     private async Task<Report> DecideAsync(Invocation run, Sitting sitting, string argument)
     {
         var request = IdOf(argument) is { } id
-            ? await PendingRequest.FetchAsync(run, id)
+            ? await PendingRequest.FetchNewestAsync(run, id)
             : new PendingRequest(RequestFile.Read(argument, run.Get(_document)), null) { Path = argument };
         if (request.IsLate(run.Now))
             run.Screen.Progress("note: the request has expired: an approval counts only if other sites have carried it out");

@@ -62,29 +62,7 @@ internal static class Inbox
         } while (query.After is not null && listed.Count < MostShown && ++pages < MostPages);
 
         var ids = listed.ConvertAll(item => item.RequestId);
-        var changes = listed.Take(MostShown).Where(item => item.Action == "change-policy");
-        foreach (
-            var change in changes.GroupBy(item => (item.Key, item.Expires)).Where(alike => alike.Count() > 1).SelectMany(alike => alike)
-        )
-        {
-            // One answer goes to all the places of a change, so it is listed once.
-            if (await LeadingAsync(run, change.RequestId) is { } leading && ids.Contains(leading))
-                ids.Remove(change.RequestId);
-        }
-
         return ([.. ids.Distinct().Take(MostShown).Reverse()], query.After is not null || ids.Count > MostShown);
-    }
-
-    private static async Task<RequestId?> LeadingAsync(Invocation run, RequestId id)
-    {
-        try
-        {
-            return (await KeyCheck.OfChangeAsync(run, (await PendingRequest.FetchAsync(run, id)).File)).Leading;
-        }
-        catch (CommandEndedException unread) when (unread.Exit == ExitCode.Refused)
-        {
-            return null;
-        }
     }
 
     private static string? WorthOf(Request request, byte[]? document, KeyPolicy? policy) =>

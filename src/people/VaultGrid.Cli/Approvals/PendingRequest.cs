@@ -10,6 +10,8 @@ namespace VaultGrid.Cli.Approvals;
 /// <param name="Status">What the grid says of it; null for one that was read from a file.</param>
 internal sealed record PendingRequest(RequestFile File, RequestStatus? Status)
 {
+    private const int MaxRefilings = 256;
+
     /// <summary>Where it was read from; null for a fetched one.</summary>
     public string? Path { get; init; }
 
@@ -45,5 +47,16 @@ internal sealed record PendingRequest(RequestFile File, RequestStatus? Status)
     {
         var (file, status) = await RequestFetchCommand.FetchAsync(run, id);
         return new PendingRequest(file, status);
+    }
+
+    /// <summary>The same, but for an overtaken change the request that the grid has filed in its place.</summary>
+    public static async Task<PendingRequest> FetchNewestAsync(Invocation run, RequestId id)
+    {
+        var request = await FetchAsync(run, id);
+        for (var hops = 0; hops < MaxRefilings && request.Status!.RefiledAs is { } again; hops++)
+            request = await FetchAsync(run, again);
+        if (request.Id != id)
+            run.Screen.Progress($"note: another change came first, so request {id} was filed again as {request.Id}");
+        return request;
     }
 }

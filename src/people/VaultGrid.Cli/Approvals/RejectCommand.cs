@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
 using VaultGrid.Ceremony.Approvals;
-using VaultGrid.Cli.Approvers;
 using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Requests;
 using VaultGrid.Client;
@@ -43,15 +42,7 @@ internal sealed class RejectCommand()
         if (!submits)
             return report.Line("it takes effect once the grid has it: vaultgrid request submit FILE --rejection FILE");
 
-        var others = (await KeyCheck.OfChangeAsync(run, request.File)).Alternatives;
-        var status = await SubmitAsync(run, request, rejection);
-        await AnswerAlternativesAsync(
-            run,
-            report,
-            others,
-            _ => true,
-            other => SubmitAsync(run, other, Approver.Reject(other.File.Request, reason, sitting.Signer, sitting.Key).OrEnd())
-        );
+        var status = await FiledRequests.SendAsync(run, request.File, () => RejectionFile.SubmitAsync(run, request.File, rejection));
 
         // A request that was fetched and not read is only the grid's copy.
         json["status"] = await ListedRequests.JsonAsync(run, status, request.Status is not null && run.Get(Yes) ? null : request.File);
@@ -60,9 +51,6 @@ internal sealed class RejectCommand()
 
     private static string StateOf(RequestStatus status) =>
         status.State == "open" ? "still open: it closes when so many have rejected it that no quorum remains" : "closed";
-
-    private static Task<RequestStatus> SubmitAsync(Invocation run, PendingRequest request, Rejection rejection) =>
-        FiledRequests.SendAsync(run, request.File, () => RejectionFile.SubmitAsync(run, request.File, rejection));
 
     private async Task<Rejection> SignAsync(Invocation run, Sitting sitting, PendingRequest request, string reason)
     {

@@ -40,8 +40,8 @@ internal static class KeyListing
                 .OrEnd();
             news = news with { Refused = refused.FindAll(one => one.Deposit is not null) };
 
-            var queue = await ChangeQueue.ReadAsync(run, key.Key, KeyPolicy.Parse(key.PolicyDocument.Span).OrEnd()).OrEnd();
-            return news with { Lost = ChangeLine.AllOf(queue, run.Now).FindAll(change => change.IsLost) };
+            var changes = await ChangeLine.ListAsync(run, key.Key, KeyPolicy.Parse(key.PolicyDocument.Span).OrEnd());
+            return news with { Lost = changes.FindAll(change => change.IsLost) };
         }
         catch (CommandEndedException ended)
         {

@@ -14,6 +14,8 @@ internal static class KeyRoutes
         routes.Get("/console/api/keys/{key}/limits", LimitsAsync);
         routes.Get("/console/api/keys/{key}/changes", ChangesAsync);
         routes.Post("/console/api/keys/{key}/changes/{id}/again", AgainAsync);
+        routes.Post("/console/api/keys/{key}/changes/{id}/withdraw", WithdrawAsync);
+        routes.Post("/console/api/keys/{key}/combine", CombineAsync);
         Propose("add-payee", call =>
             KeyActions.AddPayees([new(call.Text("address"), call.OptionalText("name"), call.OptionalText("list"))])
         );
@@ -41,10 +43,28 @@ internal static class KeyRoutes
         return await call.ProposeAsync(key, action, purpose);
     }
 
+    private static async Task<FiledProposal> CombineAsync(ApproverCall call)
+    {
+        var key = await AdministeredKeys.OfRouteAsync(call);
+        var ids = Inputs
+            .Items(call.Text("requests"))
+            .Select(text => RequestId.TryParse(text, out var id) ? id : throw CommandEndedException.Usage("that is no request's id"));
+        var (action, purpose) = await ChangeFiling.CombineAsync(call.Run, KeyTerms.Of(key), [.. ids]);
+        return await call.ProposeAsync(key, action, purpose);
+    }
+
+    // The grid lets only its filer withdraw it, who may be the host of several people's phones.
+    private static async Task<RequestStatus> WithdrawAsync(ApproverCall call)
+    {
+        var request = await Approvals.PendingRequest.FetchAsync(call.Run, RequestRoutes.IdOfRoute(call));
+        await call.CheckConcernsAsync(request.File.Request.Request);
+        return await call.Run.Grid.WithdrawAsync(request.Id, call.Run.Cancellation).OrEnd();
+    }
+
     private static async Task<List<ChangeLine>> ChangesAsync(ApproverCall call)
     {
         var key = await AdministeredKeys.OfRouteAsync(call);
-        return ChangeLine.AllOf(await ChangeQueue.ReadAsync(call.Run, key.Key, key.Policy).OrEnd(), call.Run.Now);
+        return await ChangeLine.ListAsync(call.Run, key.Key, key.Policy);
     }
 
     private static async Task<OwnKey> ReadAsync(ApproverCall call)

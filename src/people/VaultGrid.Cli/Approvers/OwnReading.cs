@@ -16,8 +16,6 @@ internal static class OwnReading
         var context = await RequestView.AskAsync(run, request, pending.Status!);
         var view = new RequestView(context) { Warnings = PinnedSites.Warnings(run, request) }.WithComparisons(run, file.Request);
         var check = pending.TakesApprovals ? await KeyCheck.OfAsync(run, request, file.Document) : new KeyCheck(IsVerified: false);
-        if (pending.Status is { State: "refused", Refusal.Code: "policy.superseded" })
-            check = check with { Leading = (await KeyCheck.OfChangeAsync(run, file)).Leading };
         context = view.Context with { InForce = [.. view.Context.InForce, .. check.Policies.Select(policy => policy.ToUtf8())] };
         try
         {
@@ -40,12 +38,9 @@ internal static class OwnReading
             );
             return reading with
             {
-                Facts = [.. reading.Facts, .. check.Facts],
                 ComparedBy = view.ComparedBy,
                 SigningKey = (request as SignRequest)?.ExistingKey()?.ToString(),
                 LiftedKey = check.LiftedKey,
-                Alternatives = check.Alternatives,
-                Leading = check.Leading,
 
                 // The grid could call a request closed just to be spared the checks.
                 IsApprovable = isRead && check.IsVerified,

@@ -66,13 +66,9 @@ internal sealed class RequestRoutes
     private async Task<RequestReading> ReadAsync(ApproverCall call)
     {
         var reading = await OwnReading.OfAsync(call.Run, await FetchAsync(call));
-        foreach (var hash in reading.Alternatives.Select(other => other.Hash).Prepend(reading.Hash))
-        {
-            _rejectable.Add(call, hash);
-            if (reading.IsApprovable)
-                _approvable.Add(call, hash);
-        }
-
+        _rejectable.Add(call, reading.Hash);
+        if (reading.IsApprovable)
+            _approvable.Add(call, reading.Hash);
         return reading;
     }
 

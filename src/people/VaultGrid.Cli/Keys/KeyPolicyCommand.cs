@@ -53,8 +53,6 @@ internal sealed class KeyPolicyCommand : ExistingKeyVerb
         NoteLost(run, key.Policy, next);
         if (run.IsGiven(_policy.Clients) && IdlePermits.Find(next, key.Kind) is var (why, hint))
             run.Screen.Progress($"warning: {why}; {hint}");
-        if (!_inForce.IsGiven(run))
-            ChangeOutput.Warn(run, (await ChangeQueue.ReadOrEmptyAsync(run, key.Key, key.Policy)).RivalWarnings(key.Policy, next));
         return await _request.WriteChangeAsync(run, located.Cluster, key, next);
     }
 

@@ -21,7 +21,7 @@ internal sealed class RequestOptions(string? usualPurpose = null, bool mayBeFile
             .Required(
                 "--out FILE",
                 mayBeFiled
-                    ? "Write the request here, with the next policy beside it [default: file it into the key's queue]"
+                    ? "Write the request here, with the next policy beside it [default: file it with the grid]"
                     : "Where the request goes; a document that the request names goes beside the request"
             )
             .With(required: !mayBeFiled);
@@ -147,5 +147,6 @@ internal sealed record RequestTerms(RequestId Id, ulong Revocations, DateTimeOff
             Key = key.Key,
             NextPolicy = next.Hash(),
             Replaces = key.Policy.Hash(),
+            Removes = PayeeRemoval.MarksOf(key.Policy, next),
         };
 }

@@ -125,6 +125,7 @@ internal static class Hints
                 "the request changed after it was approved, or another request was approved; compare their hashes with 'vaultgrid request show'",
             RefusalCode.ApprovalStranger =>
                 "the policy lists the administrators by identity and key; see 'vaultgrid request show' and 'vaultgrid key show'",
+            RefusalCode.RequestWithdrawn => "ask for the change again if it is still wanted",
             RefusalCode.RequestRejected => "settle the matter with who rejected the request, then make a new request",
             RefusalCode.RequestExpired => "make a new request with 'vaultgrid request new' and have that request approved",
             RefusalCode.RequestMalformed => "a request is approved byte by byte: never edit a request, make a new request",

@@ -34,12 +34,6 @@ internal sealed record RequestReading(
     /// <summary>In the approver: the hash of the key whose freeze it lifts.</summary>
     public Hash256? LiftedKey { get; init; }
 
-    /// <summary>In the approver: the other requests for the same change, which get the same answer.</summary>
-    public IReadOnlyList<Alternative> Alternatives { get; init; } = [];
-
-    /// <summary>In the approver: another request for the same change, which is further on. Pages show that one.</summary>
-    public RequestId? Leading { get; init; }
-
     /// <summary>The permits by which approvals can have it signed, as the rules spell them.</summary>
     public IReadOnlyList<string> Permits { get; init; } = [];
 
@@ -112,6 +106,3 @@ internal sealed record RequestReading(
         };
     }
 }
-
-/// <summary>A request that does the same as another, at another place in its key's queue.</summary>
-internal sealed record Alternative(RequestId RequestId, Hash256 Hash);

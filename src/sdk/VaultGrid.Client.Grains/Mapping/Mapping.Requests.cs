@@ -33,6 +33,7 @@ internal static partial class Mapping
     [MapperIgnoreTarget(nameof(RequestStatus.InForce))]
     [MapperIgnoreTarget(nameof(RequestStatus.Payer))]
     [MapperIgnoreSource(nameof(RequestReport.Customers)), MapperIgnoreSource(nameof(RequestReport.Executor))]
+    [MapperIgnoreSource(nameof(RequestReport.RefiledFrom))]
     public static partial RequestStatus ToStatus(RequestReport report);
 
     private static bool? TrueOrNull(bool flag) => flag ? true : null;

@@ -4,7 +4,12 @@ internal static partial class Mapping
 {
     public static partial KeySafetyStatus ToStatus(KeySafety safety);
 
-    public static KeyFreezes ToStatus(FreezeReports freezes) => new([.. freezes.All.Select(ToFreezeStatus)]);
+    public static KeyFreezes ToStatus(FreezeReports freezes)
+    {
+        var isRemoval = freezes.All.ToLookup(report => report.Mark().Payee is not null);
+        var removals = isRemoval[true].Select(one => new RemovalStatus(one.Mark().Payee!, one.Since, [.. one.Lacking], one.Freeze.Text));
+        return new([.. isRemoval[false].Select(ToFreezeStatus)]) { Removals = isRemoval.Contains(true) ? [.. removals] : null };
+    }
 
     [UserMapping]
     private static IReadOnlyList<FreezeStatus>? FreezesOrNull(FreezeReports? freezes) => freezes is null ? null : ToStatus(freezes).Items;

@@ -40,4 +40,14 @@ public sealed record FreezeStatus
 
 /// <summary>A key's freezes in force.</summary>
 /// <param name="Items">At most one of the whole key, and one for each client.</param>
-public sealed record KeyFreezes(IReadOnlyList<FreezeStatus> Items);
+public sealed record KeyFreezes(IReadOnlyList<FreezeStatus> Items)
+{
+    /// <summary>The payees whom the quorum has removed, and whom the policy still lists. Left out for none.</summary>
+    public IReadOnlyList<RemovalStatus>? Removals { get; init; }
+
+    /// <summary>The freezes and removals that it says of a key. Nothing is verified.</summary>
+    public IEnumerable<KeyFreeze> ToFreezes(Hash256 key) =>
+        Items
+            .Select(status => status.ToFreeze(key))
+            .Concat((Removals ?? []).Select(removal => removal.ToFreeze()).OfType<KeyFreeze>().Where(freeze => freeze.Key == key));
+}

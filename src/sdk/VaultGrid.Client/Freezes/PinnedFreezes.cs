@@ -12,12 +12,17 @@ public static class PinnedFreezes
     /// <param name="key">The hash of the key's creation record.</param>
     /// <param name="policy">Its policy in force. One that isn't the pinned one changes nothing.</param>
     /// <param name="told">What the grid says.</param>
-    public static PinSet FollowFreezes(this PinSet pins, Hash256 key, KeyPolicy policy, IEnumerable<FreezeStatus> told)
+    public static PinSet FollowFreezes(this PinSet pins, Hash256 key, KeyPolicy policy, IEnumerable<FreezeStatus> told) =>
+        pins.FollowFreezes(key, policy, new KeyFreezes([.. told]));
+
+    /// <summary>The same, with the removals of payees.</summary>
+    public static PinSet FollowFreezes(this PinSet pins, Hash256 key, KeyPolicy policy, KeyFreezes told)
     {
         ArgumentNullException.ThrowIfNull(pins);
+        ArgumentNullException.ThrowIfNull(told);
         if (!pins.Clusters.Any(cluster => cluster.Find(key)?.Policy?.Hash == policy.Hash()))
             return pins;
-        var signed = told.Select(status => status.ToFreeze(key)).Where(freeze => FreezeCheck.Under(policy, freeze).Refusal is null);
+        var signed = told.ToFreezes(key).Where(freeze => FreezeCheck.Under(policy, freeze).Refusal is null);
         return pins.WithFreezes(FreezeSet.Of([.. pins.KnownFreezes().All, .. signed]).WithoutLifted(key, policy));
     }
 

@@ -1,4 +1,5 @@
 using VaultGrid.Model.Rules;
+using static VaultGrid.Model.Rules.PayeeLists;
 
 namespace VaultGrid.Client;
 
@@ -49,7 +50,7 @@ public static class RoutineChanges
         var left = rules.Addresses.RemoveAll(named => meant.Exists(named.HasAddressOf) && IsToLeave(named.List));
         if (left.Length == rules.Addresses.Length)
             return Unfit($"'{inForce.KeyId}' has no such payee; a forbidden address leaves its list only if you name that list");
-        return CheckNoListEmptied(rules, left) ?? Next(inForce, left, rules.Prices);
+        return CheckNoneEmptied(rules, left) ?? Next(inForce, left, rules.Prices);
 
         bool IsToLeave(string other) => list is null ? !ListedPayee.IsForbidden(rules, other) : other == list;
     }
@@ -67,37 +68,7 @@ public static class RoutineChanges
     }
 
     /// <summary>Does to a policy what was written for another one of the same key.</summary>
-    public static Outcome<KeyPolicy> Repeat(KeyPolicy inForce, PolicyEdit edit)
-    {
-        ArgumentNullException.ThrowIfNull(inForce);
-        ArgumentNullException.ThrowIfNull(edit);
-        if (edit.IsIn(inForce))
-            return Unfit($"'{inForce.KeyId}' has this change already");
-        var changed = inForce.WithOwnPasskeys(inForce.OwnPasskeys.Except(edit.Withdrawn).Union(edit.Enrolled)) with
-        {
-            Lifts = edit.Lifted.Aggregate(inForce.Lifts, (lifts, mark) => lifts.Lifting(mark.Client, mark.Round)),
-        };
-        return edit is { Added: [], Removed: [], Prices: [] }
-            ? changed.Following(inForce, edit.KeepsRequests)
-            : RulesOf(inForce, list: null)
-                .Then(rules => Repeat(rules, edit, edit.RemovedFrom(inForce)))
-                .Then(rules => (changed with { Rules = rules }).Following(inForce, edit.KeepsRequests));
-    }
-
-    private static Outcome<PolicyRules> Repeat(PolicyRules rules, PolicyEdit edit, IEnumerable<NamedAddress> removed)
-    {
-        var listed = rules.Addresses.Except(removed).Union(edit.Added).ToList();
-        if (edit.Added.Where(named => IsName(named.List, rules) && IsTaken(named, listed)).ToList() is [var taken, ..])
-            return NameTaken(taken.List);
-        return CheckNoListEmptied(rules, listed) ?? rules.With(listed, edit.Prices.UnionBy(rules.Prices, price => price.Symbol));
-    }
-
-    // Rules can't name an empty list, and without a book the wallet pays anybody.
-    private static Refusal? CheckNoListEmptied(PolicyRules rules, IEnumerable<NamedAddress> left) =>
-        rules.Addresses.Select(named => named.List).Except(left.Select(named => named.List)).FirstOrDefault(one => !IsName(one, rules))
-            is { } needed
-            ? Unfit($"this is the last address of the list '{needed}': add another first, or change the rules with 'vaultgrid key policy'")
-            : null;
+    public static Outcome<KeyPolicy> Repeat(KeyPolicy inForce, PolicyEdit edit) => PolicyMerge.Repeat(inForce, edit);
 
     private static Outcome<PolicyRules> RulesOf(KeyPolicy inForce, string? list)
     {
@@ -127,18 +98,10 @@ public static class RoutineChanges
             : new[] { entry, named, entry with { List = ListedPayee.Book } };
     }
 
-    // One name may have an address in each family of chains.
-    private static bool IsTaken(NamedAddress named, List<NamedAddress> listed) =>
-        listed.Exists(other => other.List == named.List && other != named && other.HasFamilyOf(named));
-
-    private static Refusal NameTaken(string name) => Unfit($"'{name}' is the name of another payee, or of a list that rules use");
-
     private static List<NamedAddress> Meant(string payee, PolicyRules rules) =>
         NamedAddress.Understand($"{ListedPayee.Book} {payee}").Is(out var address, out _)
             ? [address]
             : [.. rules.Addresses.Where(named => named.List == payee && IsName(payee, rules))];
-
-    private static bool IsName(string list, PolicyRules rules) => list != ListedPayee.Book && !ListedPayee.IsNamedByRule(rules, list);
 
     private static Outcome<KeyPolicy> Next(KeyPolicy inForce, IEnumerable<NamedAddress> addresses, IEnumerable<PolicyPrice> prices) =>
         inForce.Rules!.With(addresses, prices).Then(rules => (inForce with { Rules = rules }).Following(inForce, keepsRequests: true));

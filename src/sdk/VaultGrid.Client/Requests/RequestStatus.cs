@@ -51,6 +51,9 @@ public sealed record RequestStatus
     /// <summary>True where the grid executes it once it has its approvals.</summary>
     public bool? ExecutesWhenApproved { get; init; }
 
+    /// <summary>For a change of a policy that another has overtaken: the request that the grid has filed in its place.</summary>
+    public RequestId? RefiledAs { get; init; }
+
     /// <summary>The node that carried it out.</summary>
     public NodeId? Node { get; init; }
 

@@ -25,6 +25,7 @@ internal sealed record SiteTransport(GridSites Sites, RestTransport Home, IReadO
         RequestOperations.SubmitRequest,
         RequestOperations.ApproveRequest,
         RequestOperations.RejectRequest,
+        RequestOperations.WithdrawRequest,
         RequestOperations.ExecuteRequest,
     ];
 

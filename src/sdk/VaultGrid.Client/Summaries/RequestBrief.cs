@@ -85,6 +85,10 @@ public sealed record RequestBrief(
         if (request is ChangePolicyRequest asked && Alone(document).Policy(asked.NextPolicy) is { } next)
         {
             facts.Add(new SummaryLine("open requests", Differences.OpenRequests(next)));
+            foreach (var mark in asked.Removes)
+                facts.Add(
+                    new SummaryLine("at once", $"with the quorum's approvals, {mark.Payee} is no longer paid, whichever change comes first")
+                );
             if (context.Status?.State == "open" && context.HasOvertaken(next))
                 warnings.Insert(0, $"another change came first, {GridsWord}, so this one can't take effect: ask for it again");
             else if (context.Status is { State: "refused", Refusal: { Code: "policy.superseded" } ended })

@@ -163,6 +163,8 @@ public static class RequestSummary
             case ChangePolicyRequest change:
                 Add("key", change.Key);
                 Add("replaces policy", change.Replaces);
+                foreach (var mark in change.Removes)
+                    Add("removes at once", mark.Payee!);
                 return EndWith(KeyPolicy.Parse(document), AddPolicy);
             case ChangeAdminsRequest change:
                 Add("replaces admins", change.Replaces);

@@ -35,6 +35,8 @@ internal sealed class RequestAttempts(
         var certificates = approved.Approvals.Select(approval => approval.Certificate);
         if (approved.Request is SignRequest sign && await freezes.CheckAsync(sign.Key, approved.Report.Request, certificates) is { } frozen)
             return new Attempt(frozen, []);
+        if (approved.Request is SignRequest payment && await freezes.CheckPayeesAsync(payment, approved.Report.Document) is { } removed)
+            return new Attempt(removed, []);
         if (approved.Request is ChangePolicyRequest change && await freezes.CheckLiftAsync(change.Key, approved.Report.Document) is { } old)
             return new Attempt(old, []);
 

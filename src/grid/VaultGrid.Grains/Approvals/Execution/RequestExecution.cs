@@ -10,6 +10,8 @@ internal sealed partial class RequestExecution(
     IndirectSigning indirect,
     SessionJournals journals,
     FreezeView freezes,
+    OpenChanges changes,
+    ApprovedRemovals removals,
     DepositGate gate,
     ApprovalScreen screen,
     ApprovalInstruments instruments,
@@ -57,6 +59,7 @@ internal sealed partial class RequestExecution(
             return await ExecuteLateAsync(stored, report, cancellationToken);
         if (await indirect.FollowAsync(stored, report, cancellationToken) is { } followed)
             return followed;
+        await removals.ActAsync(stored, cancellationToken);
 
         var started = time.GetTimestamp();
         var attempt = tried ?? await attempts.MakeAsync(stored, report, stored.Approvals, cancellationToken);
@@ -72,6 +75,9 @@ internal sealed partial class RequestExecution(
         report = report with { Parts = attempt.Parts, Session = attempt.Session, Ceremony = attempt.Ceremony ?? report.Ceremony };
         if (!attempt.Outcome.Is(out var carried, out var refusal))
         {
+            var isOvertaken = refusal.Code == RefusalCode.PolicySuperseded && attempt.Parts.All(part => part.Node is null);
+            if (isOvertaken && await changes.SettleAsync(stored, cancellationToken) is { } ended)
+                return ended;
             if (!attempt.Signatures.IsEmpty)
                 report = report with { Signatures = attempt.Signatures };
 

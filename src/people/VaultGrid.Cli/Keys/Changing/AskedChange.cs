@@ -9,7 +9,11 @@ namespace VaultGrid.Cli.Keys;
 /// <param name="Edit">What it changes; null where that is more than routine, or the policy before is unknown.</param>
 internal sealed record AskedChange(RequestStatus Status, ChangePolicyRequest Request, KeyPolicy Next, PolicyEdit? Edit)
 {
+    /// <summary>How long after its expiry a change that has not taken effect is brought up.</summary>
+    public static readonly TimeSpan NewsFor = TimeSpan.FromDays(7);
+
     private const int MaxKept = 1024;
+    private const int MaxOlder = 40;
 
     // Pages ask every few seconds, and the bytes of a request never change.
     private static readonly RecentlyUsed<Hash256, AskedChange> Known = new(MaxKept);
@@ -18,8 +22,25 @@ internal sealed record AskedChange(RequestStatus Status, ChangePolicyRequest Req
 
     public string Title => Edit?.Title ?? "Change the policy";
 
-    /// <summary>Null where the grid shows no change under a listed hash.</summary>
-    public static async Task<Outcome<AskedChange>?> FetchAsync(Invocation run, RequestStatus listed, KeyPolicy inForce)
+    /// <summary>A key's changes that are open, and the latest that have ended, oldest first.</summary>
+    public static async Task<List<AskedChange>> ListAsync(Invocation run, Hash256 key, KeyPolicy inForce)
+    {
+        var page = await run
+            .Grid.ListRequestsAsync(new RequestQuery { Changes = key, Limit = PageQuery.LimitMax }, run.Cancellation)
+            .OrEnd();
+        var changes = new List<AskedChange>();
+        var recent = page.Items.Where((listed, age) => age < MaxOlder || run.Now - listed.Expires < NewsFor);
+        foreach (var listed in recent.Where(listed => listed.Action == "change-policy").Reverse())
+        {
+            if ((await FetchAsync(run, listed, inForce))?.OrEnd() is { } change && change.Request.Key == key)
+                changes.Add(change);
+        }
+
+        return changes;
+    }
+
+    // Null where the grid shows no change under a listed hash.
+    private static async Task<Outcome<AskedChange>?> FetchAsync(Invocation run, RequestStatus listed, KeyPolicy inForce)
     {
         if (Known.TryFind(listed.Hash, out var known))
             return known with { Status = listed };
@@ -39,17 +60,6 @@ internal sealed record AskedChange(RequestStatus Status, ChangePolicyRequest Req
             Status = listed,
         };
     }
-
-    public bool GoesBefore(PolicyEdit later) => Edit?.Urgency >= later.Urgency;
-
-    /// <summary>True for one change that was filed for several places in the queue, and for the request itself.</summary>
-    public bool IsTwinOf(AskedChange other) =>
-        Request.Id == other.Request.Id
-        || (
-            Edit is { Urgency: not EditUrgency.None }
-            && Edit.IsSameAs(other.Edit)
-            && (Request.Purpose, Request.Expires) == (other.Request.Purpose, other.Request.Expires)
-        );
 
     private static KeyPolicy? PolicyOf(Hash256 hash, IEnumerable<ReadOnlyMemory<byte>> documents) =>
         documents

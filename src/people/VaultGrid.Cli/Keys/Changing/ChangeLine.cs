@@ -1,15 +1,16 @@
 namespace VaultGrid.Cli.Keys;
 
-/// <summary>
-/// What has become of one change, however many requests it was filed in. All but the title and the purpose is the grid's word.
-/// </summary>
+/// <summary>What has become of one change. All but the title and the purpose is the grid's word.</summary>
 internal sealed record ChangeLine(RequestId RequestId, string Title, string Purpose, string AskedBy, DateTimeOffset Changed)
 {
-    /// <summary><c>open</c>, <c>waiting</c>, <c>done</c>, <c>rejected</c>, <c>overtaken</c>, <c>expired</c> or <c>refused</c>.</summary>
+    /// <summary><c>open</c>, <c>done</c>, <c>rejected</c>, <c>withdrawn</c>, <c>overtaken</c>, <c>expired</c> or <c>refused</c>.</summary>
     public required string State { get; init; }
 
     /// <summary>What it waits for, or why it ended.</summary>
     public string? Detail { get; init; }
+
+    /// <summary>The request that the grid has filed in its place.</summary>
+    public RequestId? RefiledAs { get; init; }
 
     /// <summary>True where it has lately ended without effect, and nobody has asked for it since.</summary>
     public required bool IsLost { get; init; }
@@ -17,33 +18,30 @@ internal sealed record ChangeLine(RequestId RequestId, string Title, string Purp
     public required bool IsRoutine { get; init; }
 
     /// <summary>A key's changes, newest first.</summary>
-    public static List<ChangeLine> AllOf(ChangeQueue queue, DateTimeOffset now)
+    public static async Task<List<ChangeLine>> ListAsync(Invocation run, Hash256 key, KeyPolicy inForce)
     {
-        var changes = queue.Changes.Select(change => Leading(queue, change)).Distinct().Reverse().ToList();
-        return [.. changes.Select((change, age) => Of(change, IsRecent(change) && !IsMended(change, changes[..age])))];
+        var changes = await AskedChange.ListAsync(run, key, inForce);
+        changes.Reverse();
+        return [.. changes.Select((change, age) => Of(change, HasFailedLately(change) && !IsMended(change, changes[..age])))];
 
-        bool IsRecent(AskedChange change) =>
-            change.Status.State is "refused" or "expired" && now - change.Request.Expires < ChangeQueue.NewsFor;
+        // A key that is still frozen says so itself.
+        bool HasFailedLately(AskedChange change) =>
+            change is { Status: { State: "refused" or "expired", RefiledAs: null }, Edit: null or { Lifted: [] } }
+            && StateOf(change) != "withdrawn"
+            && run.Now - change.Request.Expires < AskedChange.NewsFor;
 
         bool IsMended(AskedChange change, List<AskedChange> later) =>
             change.Edit is { } edit
-                ? edit.IsIn(queue.InForce) || later.Exists(other => other.Edit?.Replaces(edit) is true)
+                ? edit.IsIn(inForce) || later.Exists(other => other.Edit?.Replaces(edit) is true)
                 : later.Exists(other => other.Edit is null && other.Request.Purpose == change.Request.Purpose);
     }
-
-    /// <summary>Of all requests for a change, the one that says most.</summary>
-    public static AskedChange Leading(ChangeQueue queue, AskedChange change) =>
-        queue.Changes.Where(change.IsTwinOf).MinBy(twin => (Rank(twin), twin.Next.Number))!;
-
-    private static int Rank(AskedChange change) =>
-        Array.IndexOf(["done", "open", "waiting", "rejected", "expired", "refused", "overtaken"], StateOf(change));
 
     private static string StateOf(AskedChange change) =>
         (change.Status.State, change.Status.Refusal?.Code) switch
         {
-            ("open", "policy.waiting") => "waiting",
             ("refused", "policy.superseded") => "overtaken",
             ("refused", "request.rejected") => "rejected",
+            ("refused", "request.withdrawn") => "withdrawn",
             var (state, _) => state,
         };
 
@@ -52,6 +50,7 @@ internal sealed record ChangeLine(RequestId RequestId, string Title, string Purp
         {
             State = StateOf(change),
             Detail = change.Status.Refusal?.Detail,
+            RefiledAs = change.Status.RefiledAs,
             IsLost = isLost,
             IsRoutine = change.Edit is not null,
         };

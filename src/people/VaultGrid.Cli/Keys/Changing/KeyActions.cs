@@ -21,6 +21,8 @@ internal static class KeyActions
 
     public static KeyAction Repeat(PolicyEdit edit) => Plain(basis => RoutineChanges.Repeat(basis, edit));
 
+    public static KeyAction Combine(IReadOnlyList<KeyPolicy> asked) => Plain(basis => PolicyMerge.Combine(basis, asked));
+
     public static KeyAction EnrolPhone(OwnPasskey passkey) =>
         Plain(basis => basis.WithOwnPasskeys([.. basis.OwnPasskeys, passkey]).Following(basis, keepsRequests: true));
 

@@ -9,7 +9,7 @@ internal abstract class RoutineChangeCommand(string name, string description, st
 {
     private readonly Option<string?> _after = Inputs.Optional(
         "--after FILE",
-        "With --out: the request of an open change. This change builds on that request, and is executed after it"
+        "With --out: the request of another change. The new request has both changes, and takes its place"
     );
     private readonly KeyInForce _inForce = new();
     private readonly RequestOptions _request = new(purpose, mayBeFiled: true);
@@ -23,13 +23,20 @@ internal abstract class RoutineChangeCommand(string name, string description, st
         if (!run.IsGiven(_request.Out))
         {
             if (run.IsGiven(_after))
-                throw CommandEndedException.Usage("--after needs --out", "without both, the change is filed behind the key's open changes");
+                throw CommandEndedException.Usage(
+                    "--after needs --out",
+                    "filed changes stand side by side, and 'vaultgrid key changes --combine' joins them"
+                );
             return await ChangeOutput.FileAsync(run, located.Cluster, key, Change(run, key.Policy), await _request.ReadAsync(run));
         }
 
-        var queue = _inForce.IsGiven(run) ? null : await ChangeQueue.ReadOrEmptyAsync(run, key.Key, key.Policy);
-        if (run.Get(_after) is { } earlier)
-            key = key with { Policy = ChangeOutput.PolicyAfter(earlier, key) };
-        return await ChangeOutput.WriteAsync(run, _request, located.Cluster, key, Change(run, key.Policy)(key.Policy).OrEnd(), queue);
+        var change = Change(run, key.Policy);
+        return await ChangeOutput.WriteAsync(
+            run,
+            _request,
+            located.Cluster,
+            key,
+            run.Get(_after) is { } earlier ? ChangeOutput.After(run, earlier, key, change) : change
+        );
     }
 }

@@ -27,14 +27,7 @@ internal sealed class KeyUnfreezeCommand()
 
         var lift = KeyActions.Lift(key.Key, lifted);
         var report = run.IsGiven(_request.Out)
-            ? await ChangeOutput.WriteAsync(
-                run,
-                _request,
-                located.Cluster,
-                key,
-                lift(key.Policy).OrEnd(),
-                await ChangeQueue.ReadOrEmptyAsync(run, key.Key, key.Policy)
-            )
+            ? await ChangeOutput.WriteAsync(run, _request, located.Cluster, key, lift)
             : await ChangeOutput.FileAsync(run, located.Cluster, key, lift, await _request.ReadAsync(run));
         foreach (var freeze in freezes)
             report.Field(freeze == lifted ? "is frozen" : "stays frozen", KnownFreezes.Describe(freeze));

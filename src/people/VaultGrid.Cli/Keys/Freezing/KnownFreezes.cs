@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using VaultGrid.Client;
 using VaultGrid.Client.Json;
 using VaultGrid.Model.Json;
@@ -14,7 +15,7 @@ internal static class KnownFreezes
         if (!(await run.Grid.GetFreezesAsync(cluster, key, run.Cancellation)).Is(out var told, out _))
             return null;
         if (KeyPolicy.Parse(policy.Span).Is(out var inForce, out _))
-            run.Pins?.Update(pins => pins.FollowFreezes(key, inForce, told.Items));
+            run.Pins?.Update(pins => pins.FollowFreezes(key, inForce, told));
         return told;
     }
 
@@ -26,7 +27,12 @@ internal static class KnownFreezes
             report.Json["freezes"] = JsonSerializer.SerializeToNode(told, VaultGridJson.Answers.KeyFreezes)!["items"]!.DeepClone();
         foreach (var freeze in told.Items)
             report.Field("frozen", Describe(freeze));
-        foreach (var lost in Pinned(run).OfKey(key).All.ExceptBy(told.Items.Select(freeze => freeze.Client), freeze => freeze.Mark.Client))
+        if (told.Removals is { } removals)
+            report.Json["removedPayees"] = new JsonArray([.. removals.Select(removal => (JsonNode)removal.Payee)]);
+        foreach (var removal in told.Removals ?? [])
+            report.Field("removed", Describe(removal));
+        var pinned = Pinned(run).OfKey(key).Where(freeze => freeze.Mark.Payee is null);
+        foreach (var lost in pinned.All.ExceptBy(told.Items.Select(freeze => freeze.Client), freeze => freeze.Mark.Client))
             run.Screen.Progress($"warning: the grid doesn't show the freeze of {lost.Mark.Subject} that your pins have: freeze it again");
         return report;
     }
@@ -38,11 +44,17 @@ internal static class KnownFreezes
         return $"{subject}, by {freeze.By} since {UtcTime.Format(freeze.Since)}{lacking}: {freeze.Reason}";
     }
 
+    public static string Describe(RemovalStatus removal)
+    {
+        var lacking = removal.Lacking is [] ? "" : $" (not confirmed by {string.Join(", ", removal.Lacking)})";
+        return $"{removal.Payee} is not paid since {UtcTime.Format(removal.Since)}{lacking}, and listed until a change takes it out";
+    }
+
     /// <summary>The freezes that the restore of a key or share must keep.</summary>
     public static async Task<FreezeSet> OfKeyAsync(Invocation run, ClusterId cluster, Hash256 key)
     {
         var told = run.HasAskedGrid ? await FollowAsync(run, cluster, key, policy: default) : null;
-        return ForRequest(run, Pinned(run).OfKey(key), told?.Items.Select(freeze => freeze.ToFreeze(key)) ?? []);
+        return ForRequest(run, Pinned(run).OfKey(key), told?.ToFreezes(key) ?? []);
     }
 
     /// <summary>The freezes that a node of this cluster may have lost with its store.</summary>

@@ -1,10 +1,10 @@
-// What has become of a key's changes, and the way to ask for one again (ChangeLine.cs).
+// What has become of a key's changes, and the ways to combine some, withdraw one or ask for one again (ChangeLine.cs).
 import { get, post } from '../api.js';
-import { hearsayCard } from '../requests/hearsay.js';
+import { hearsay, hearsayCard } from '../requests/hearsay.js';
 import { action } from '../ui/controls.js';
-import { aside, badge, link } from '../ui/layout.js';
+import { aside, badge, link, notice, row } from '../ui/layout.js';
 import { right, table } from '../ui/table.js';
-import { quoted, said, sentence, who } from '../ui/text.js';
+import { address, quoted, said, sentence, who } from '../ui/text.js';
 import { time } from '../ui/time.js';
 import { keyPath, showProposal } from './forms.js';
 
@@ -21,19 +21,55 @@ function askAgain(key, change) {
   return change.isLost && (change.isRoutine ? action('Ask again', again, '') : aside('Its asker has to write it anew.'));
 }
 
-/** @param {{ key: string }} key @param {ChangeLine[]} changes */
-export function changeCard(key, changes) {
-  const shown = changes.filter((change, age) => age < ENDED_SHOWN || change.isLost || ['open', 'waiting'].includes(change.state));
+/**
+ * @param {{ key: string }} key
+ * @param {ChangeLine} change
+ * @param {() => unknown} refresh
+ */
+function withdraw(key, change, refresh) {
+  async function send() {
+    await post(`${keyPath(key)}/changes/${change.requestId}/withdraw`);
+    await refresh();
+  }
+  return action('Withdraw', send, '');
+}
+
+/** @param {{ key: string }} key @param {ChangeLine[]} open */
+function combine(key, open) {
+  const requests = open.map(change => change.requestId).join(',');
+  const send = async () => showProposal(await post(`${keyPath(key)}/combine`, { requests }));
+  return open.length > 1 && row(action(`Approve ${open.length} changes as one`, send, ''));
+}
+
+/**
+ * @param {{ key: string }} key
+ * @param {ChangeLine[]} changes
+ * @param {string} caller
+ * @param {() => unknown} refresh
+ */
+export function changeCard(key, changes, caller, refresh) {
+  const open = changes.filter(change => change.state === 'open');
+  const latest = changes.filter(change => !change.refiledAs);
+  const shown = latest.filter((change, age) => age < ENDED_SHOWN || change.isLost || change.state === 'open');
+
+  /** @param {ChangeLine} change */
+  const isOwn = change => change.state === 'open' && change.askedBy.split(' ')[0] === caller;
 
   /** @type {Record<string, (change: ChangeLine) => unknown>} */
   const columns = {
     Change: change => [link(`request/${change.requestId}`, sentence(change.title)), aside(quoted(change.purpose))],
     State: change => [badge(change.state), change.detail && aside(sentence(change.detail))],
     When: change => [time(change.changed), aside('Asked by ', said(who(change.askedBy)))],
-    Action: right((/** @type {ChangeLine} */ change) => askAgain(key, change)),
+    Action: right((/** @type {ChangeLine} */ change) => (isOwn(change) ? withdraw(key, change, refresh) : askAgain(key, change))),
   };
-  return shown.length > 0 && hearsayCard('Changes', table('Changes', shown, columns));
+  return shown.length > 0 && hearsayCard('Changes', table('Changes', shown, columns), combine(key, open.toReversed()));
 }
+
+/** @param {{ payee: string }[]} removals */
+export const removalNotices = removals =>
+  removals.map(({ payee }) =>
+    notice('warn', hearsay('The quorum has removed ', address(payee), ', so it is not paid. Approve its removal once more to take it off the list.')),
+  );
 
 /**
  * The inbox's entries for changes that ended without effect. All administrators hear of them: each may rely on a removal that never came.

@@ -10,20 +10,11 @@ import { aside, badge, failure, link, notice, warning } from '../ui/layout.js';
 import { address, count } from '../ui/text.js';
 import { reasonField } from './forms.js';
 
-function unlessEnded(problem) {
-  if (!['policy.superseded', 'request.expired', 'request.rejected'].includes(problem.code)) throw problem;
-}
-
 async function send({ status, reading, refresh }, verb, typed) {
   // By the time of the answer this dialog may be closed, and another open.
   const dialog = document.querySelector('dialog[open]');
-  const answer = ({ requestId, hash }) => post(`/console/api/requests/${requestId}/${verb}`, { ...typed, hash });
   try {
-    // Any of them may take effect, and so end the others. One that has ended meanwhile needs no answer.
-    for (const other of reading.alternatives) await answer(other).catch(unlessEnded);
-    await answer({ requestId: status.requestId, hash: reading.hash }).catch(problem => {
-      if (reading.alternatives.length === 0 || problem.code !== 'policy.superseded') throw problem;
-    });
+    await post(`/console/api/requests/${status.requestId}/${verb}`, { ...typed, hash: reading.hash });
   } catch (problem) {
     await refresh();
     if (dialog.open) throw problem;

@@ -20,14 +20,10 @@ export async function askOpenRequests(caller) {
   const unread = waiting.toSorted((one, other) => Date.parse(one.expires) - Date.parse(other.expires));
 
   // Those that only wait for a delay or a limit can still be rejected, but must not hide one that lacks approvals.
-  const [lacking, approved, ids] = [[], [], new Set(waiting.map(request => request.requestId))];
+  const [lacking, approved] = [[], []];
   while (unread.length > 0 && lacking.length < SHOWN && approved.length < MAX_READ) {
     const read = await withReadings(unread.splice(0, SHOWN));
-    for (const request of read) {
-      // One answer goes to all the places of a change, so it is listed once.
-      if (ids.has(request.reading?.leading)) continue;
-      (isApproved(request) ? approved : lacking).push(request);
-    }
+    for (const request of read) (isApproved(request) ? approved : lacking).push(request);
   }
   const listed = [...lacking, ...approved];
   return { shown: listed.slice(0, SHOWN), others: listed.length + unread.length - SHOWN };

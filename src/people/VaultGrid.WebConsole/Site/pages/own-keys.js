@@ -1,6 +1,6 @@
 // In the approver: the keys that the person administers, and all that they can do about one.
 import { get, orProblem } from '../api.js';
-import { askChanges, changeCard } from '../approver/changes.js';
+import { askChanges, changeCard, removalNotices } from '../approver/changes.js';
 import { askDeposits, depositCard } from '../approver/deposits.js';
 import { keyPath } from '../approver/forms.js';
 import { askFreezes, freezeButton, freezeCard } from '../approver/freezing.js';
@@ -67,7 +67,8 @@ async function one({ args: [named], caller, live }) {
 
   // None of these may keep anybody from freezing.
   const freezes = live(() => askFrozen(key), (frozen, again) => frozenCards(key, frozen, again), EVERY_MS);
-  const changes = live(() => askChanges(key), all => changeCard(key, all), EVERY_MS);
+  const changes = live(() => askChanges(key), (all, again) => changeCard(key, all, caller, again), EVERY_MS);
+  const removals = live(() => get(`${keyPath(key)}/freezes`), told => removalNotices(told.removals ?? []), EVERY_MS);
   const deposits = live(askHeld, (held, refresh) => depositCard(key, held, caller, refresh), EVERY_MS);
   const totals = live(() => askTotals(key), limits => limits && hearsayCard('Totals', totalsTable(limits)), EVERY_MS);
   const refresh = () => freezes.then(region => region.refresh(), failure);
@@ -78,6 +79,7 @@ async function one({ args: [named], caller, live }) {
     row(link('wallet', 'Balances and payments'), link(`cases/${named}`, 'Screening cases')),
     later(changes),
     later(totals),
+    later(removals),
     payeeCard(key),
     priceCard(key),
     quorumCard(key),

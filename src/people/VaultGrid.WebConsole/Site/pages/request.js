@@ -11,7 +11,7 @@ import { hearsay } from '../requests/hearsay.js';
 import { nodeFacts, paymentCard, requestCard } from '../requests/outcome.js';
 import { read, stateOf } from '../requests/readings.js';
 import { announce, h } from '../ui/dom.js';
-import { aside, columns, failure, fold, heading, notice, stack, warning } from '../ui/layout.js';
+import { aside, columns, failure, fold, heading, link, notice, stack, warning } from '../ui/layout.js';
 import { code, count, quoted, said } from '../ui/text.js';
 import { certified } from '../webauthn.js';
 
@@ -40,6 +40,8 @@ function ending({ status, reading }) {
   const last = status.rejections?.at(-1);
   if (stateOf(status) === 'rejected' && last)
     return told('bad', ['Rejected by ', said(nameOf(last.by, reading)), ': '], quoted(last.reason));
+  if (status.refiledAs)
+    return told('warn', 'Another change came first. ', link(`request/${status.refiledAs}`, 'This one was filed again'));
   if (status.state === 'done')
     return told('good', status.action === 'sign' ? 'Approved and signed.' : 'Approved and carried out.');
   return (
@@ -83,7 +85,6 @@ export default async function ({ args: [id], query, caller, rights, live }) {
     told = news(request);
     lifted = request.reading.liftedKey;
     if (request.status.state !== 'open') lift?.remove();
-    if (request.status.state === 'refused' && request.reading.leading) location.replace(`#/request/${request.reading.leading}`);
     return draw({ ...request, caller, rights, passkeys, refresh, result });
   }
   const page = await live(() => ask(id), drawAndTell, EVERY_MS);

@@ -16,8 +16,7 @@ export default async function ({ query, live }) {
   const draw = page => [requestTable(page.items), pager('requests', query, page.next)];
   async function ask() {
     const page = await get('/v1/requests', { state, cluster, awaits, after, limit: ROWS });
-    const items = await withReadings(page.items);
-    return { ...page, items: awaits ? items : items.filter(request => !request.reading?.leading) };
+    return { ...page, items: await withReadings(page.items) };
   }
   const own = isApprover ? [['Waiting for you', 'requests?awaits=me', Boolean(awaits)]] : [];
   return [

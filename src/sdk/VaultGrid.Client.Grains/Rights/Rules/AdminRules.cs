@@ -15,6 +15,7 @@ internal sealed class AdminRules(GrainVaultGrid grid, CertificateIdentity admin,
         RequestOperations.GetRequest,
         RequestOperations.ApproveRequest,
         RequestOperations.RejectRequest,
+        RequestOperations.WithdrawRequest,
         ExpiryOperations.GetCertificate,
         ExpiryOperations.ReportCertificates,
         ExpiryOperations.ListRevokedAdmins,
@@ -37,7 +38,7 @@ internal sealed class AdminRules(GrainVaultGrid grid, CertificateIdentity admin,
             return (await OwnCertificateAsync(key).ConfigureAwait(false)).Then<TAnswer>(newest => (TAnswer)(object)newest);
         if (await RefusalAsync(arguments).ConfigureAwait(false) is { } denied)
             return denied;
-        if (arguments is not RequestId id)
+        if (arguments is not RequestId id || ReferenceEquals(operation, RequestOperations.WithdrawRequest))
             return await operation.Call(grid, arguments, cancellation).ConfigureAwait(false);
 
         // A key's history is its administrators' to see, whichever policy a request had.
@@ -56,7 +57,7 @@ internal sealed class AdminRules(GrainVaultGrid grid, CertificateIdentity admin,
             // Revocation lists are public.
             Done => null,
 
-            // Reading it is the check.
+            // Reading it is the check, and only its filer withdraws it.
             RequestId => null,
 
             // The caller has the request already, and nothing is stored or answered unless its policy lists who signed.

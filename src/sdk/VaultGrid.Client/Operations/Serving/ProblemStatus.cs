@@ -67,6 +67,7 @@ internal static class ProblemStatus
 
             RefusalCode.RequestConflict
             or RefusalCode.RequestRejected
+            or RefusalCode.RequestWithdrawn
             or RefusalCode.ApprovalDuplicate
             or RefusalCode.PolicySuperseded
             or RefusalCode.PolicyWaiting

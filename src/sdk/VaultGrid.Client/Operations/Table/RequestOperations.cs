@@ -65,6 +65,15 @@ internal static class RequestOperations
         IsOpenToAdmins = true,
     };
 
+    public static readonly Operation<RequestId, RequestStatus> WithdrawRequest = new(Group)
+    {
+        Summary = "Closes an open change of a key's policy, for the caller who filed it.",
+        Route = IdempotentPost("/requests/{request}/withdraw", Ids.Request),
+        Needs = request => new OnFiledRequest(Right.File, request),
+        Call = (grid, request, cancel) => grid.WithdrawAsync(request, cancel),
+        IsOpenToAdmins = true,
+    };
+
     public static readonly Operation<(RequestId Request, SignedComparison Body), RequestStatus> AddComparison = new(Group)
     {
         Summary = "Stores with an open request that a client has compared it with its order, for approvers to verify.",

@@ -1,0 +1,57 @@
+using Microsoft.Extensions.Options;
+using VaultGrid.Model.Certificates;
+
+namespace VaultGrid.Grains.Approvals;
+
+/// <summary>Brings a removal of payees to the key's holders once the quorum has approved it, whatever becomes of its change.</summary>
+internal sealed class ApprovedRemovals(
+    IGrainFactory grains,
+    RequestRecords records,
+    LapsedApprovals lapsed,
+    PolicyView policies,
+    IOptions<GridGrainOptions> options,
+    TimeProvider time
+)
+{
+    /// <summary>Does nothing for another request, and for too few approvals. It may be repeated.</summary>
+    public async Task ActAsync(StoredRequest stored, CancellationToken cancellationToken)
+    {
+        if (stored.Get().Value is not { State: RequestState.Open } || stored.Request is not ChangePolicyRequest { Removes: not [] } change)
+            return;
+        if (await policies.InForceAsync(grains, change.Key, stored.Clusters, cancellationToken) is not { } inForce)
+            return;
+
+        var line = await LineAsync(stored, cancellationToken);
+        var removals = change
+            .Removes.Select(mark => PayeeRemoval.Of(change.Key, mark, ApprovalsOf(line)))
+            .Where(removal => !removal.Mark.IsEndedBy(inForce) && FreezeCheck.Under(inForce, removal).Refusal is null);
+        var freezes = grains.GetGrain<IFreezesGrain>(IGridGrain.Key);
+
+        // The grid stores them before it asks any holder, so one that hangs needn't be waited for.
+        var bringing = Task.WhenAll(
+            removals.Select(one => freezes.FreezeAsync(change.Cluster, new(one.ToString()), CancellationToken.None))
+        );
+        bringing.Ignore();
+        if (await bringing.EndsWithinAsync(options.Value.StatusTimeout, time, cancellationToken))
+            await bringing;
+    }
+
+    // Whoever has rejected a later request has taken back the approval of an earlier one.
+    private static List<RemovalApproval> ApprovalsOf(List<RequestRecord> line) =>
+        [
+            .. line.SelectMany(record => record.Approvals, (record, given) => (record.Report!.Request, Given: given))
+                .Select(one => (one.Request, one.Given, By: RoleCertificate.Parse(one.Given.Certificate.Span).Value.Identity.Uri))
+                .Where(one => !line.Exists(record => record.Report!.IsRejectedBy(one.By)))
+                .DistinctBy(one => one.By)
+                .Select(one => new RemovalApproval(one.Request, new Approval(one.Given.Certificate, one.Given.Signature))),
+        ];
+
+    // The request, and those that it was filed again for, newest first.
+    private async Task<List<RequestRecord>> LineAsync(StoredRequest stored, CancellationToken cancellationToken)
+    {
+        List<RequestRecord> line = [stored.Record];
+        while (line[^1].Report!.RefiledFrom is { } id && await records.FindAsync(id, cancellationToken) is { Report: not null } earlier)
+            line.Add(await lapsed.RemoveFromAsync(earlier, cancellationToken));
+        return line;
+    }
+}

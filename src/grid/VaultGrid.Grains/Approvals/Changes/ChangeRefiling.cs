@@ -1,0 +1,51 @@
+using System.Text;
+
+namespace VaultGrid.Grains.Approvals;
+
+/// <summary>Files an overtaken change again on the policy in force, with the same asker and expiry, and without approvals.</summary>
+internal sealed class ChangeRefiling(IGrainFactory grains, FiledChangeList filed)
+{
+    /// <summary>The new request, or why there is none. A repetition files nothing more.</summary>
+    public async Task<Outcome<RequestId>> FileAsync(OpenChange change, RequestReport report, CancellationToken cancellationToken)
+    {
+        // Its filer has the bytes, and would wait for those. A removal must not wait for anybody.
+        if (!report.ExecutesWhenApproved && change.Request.Removes.IsEmpty)
+            return new Refusal(RefusalCode.PolicySuperseded, "its filer was to execute it");
+        if (change.Basis is not { } basis)
+            return new Refusal(RefusalCode.PolicySuperseded, "the grid doesn't know the policy that it was written for");
+        if (!PolicyMerge.Rebase(basis, change.Next, change.InForce).Is(out var next, out var refusal))
+            return refusal;
+
+        var request = RequestDocument.Of(Rewritten(change, next));
+        var twin = (await filed.BringingAsync(change.Request.Key, next.Hash(), cancellationToken)).Find(IsTwin);
+        var id = twin?.RequestId ?? request.Request.Id;
+        var submission = new SubmitRequest(request.Utf8, next.ToUtf8(), report.Caller) { RefiledFrom = report.RequestId };
+        if (twin is null && (await grains.Request(id).SubmitAsync(submission, cancellationToken)).Refusal is { } unfiled)
+            return unfiled.ToRefusal();
+        if (twin is not { ExecutesWhenApproved: true })
+            _ = await grains.Request(id).ExecuteWhenApprovedAsync(new ExecutionWish(report.Executor), cancellationToken);
+        return id;
+
+        // A crash may have come between the filing and the old request's end, and another change since.
+        bool IsTwin(RequestReport other) =>
+            other is { State: RequestState.Open, Refusal: null }
+            && RequestDocument.Parse(other.Request.Span).Is(out var document, out _)
+            && other.RequestId != report.RequestId
+            && (other.Caller, other.Expires, document.Request.Purpose) == (report.Caller, report.Expires, request.Request.Purpose);
+    }
+
+    // Every site that has the old request writes the same bytes. A removal keeps its marks, so that its approvals count on.
+    private static ChangePolicyRequest Rewritten(OpenChange change, KeyPolicy next)
+    {
+        var (old, basis) = (change.Request, change.InForce.Hash());
+        var name = Hash256.Of("refiled-change", Encoding.UTF8.GetBytes($"{old.Id} {basis}"));
+        return old with
+        {
+            Id = RequestId.FromRandom(name.ToArray().AsSpan(0, 16)),
+            Policy = basis,
+            Replaces = basis,
+            NextPolicy = next.Hash(),
+            Removes = [.. PayeeRemoval.MarksOf(change.InForce, next).Select(mark => old.Removes.FirstOrDefault(mark.HasSubjectOf, mark))],
+        };
+    }
+}
