@@ -58,19 +58,19 @@ public sealed class InterruptedChangeTests : PayingDeskTests
         await OpenPayingDeskAsync("evm+slow-polls");
         var (site, holders) = (Desk.Estate.Home, Desk.Estate.Enclaves.ToList());
         var (inForce, nodes) = await Key.DescribeAsync(site);
-        var change = await Key.Queue.FileAsync(inForce, PolicyChanges.NextPrice(Scene, inForce), nodes);
+        var change = await Key.Changes.FileAsync(inForce, PolicyChanges.NextPrice(Scene, inForce), nodes);
         Desk.Estate.Troubles[Part.Grid].IsSet = true;
 
         // A node that starts alone is held until the others answer.
         holders.ForEach(holder => holder.Kill());
         holders[0].Start();
-        await Key.Queue.ApproveAsync(change);
+        await Key.Changes.ApproveAsync(change);
         await World.SleepAsync(10);
-        Assert.Equal("phase.refused", (await StatusAsync(change.Id)).Refusal?.Code);
+        Assert.Equal("phase.refused", (await StatusAsync(change)).Refusal?.Code);
 
         holders[1..].ForEach(holder => holder.Start());
         await World.SleepAsync(130);
-        Assert.Equal("done", (await StatusAsync(change.Id)).State);
+        Assert.Equal("done", (await StatusAsync(change)).State);
     }
 
     [Fact]
@@ -79,20 +79,20 @@ public sealed class InterruptedChangeTests : PayingDeskTests
         await OpenAsync("ecdsa");
         var holders = Scene.Estate.Enclaves.ToList();
         var (inForce, nodes) = await Key.DescribeAsync(Scene.Estate.Home);
-        var change = await Key.Queue.FileAsync(inForce, PolicyChanges.NextPrice(Scene, inForce), nodes);
+        var change = await Key.Changes.FileAsync(inForce, PolicyChanges.NextPrice(Scene, inForce), nodes);
         Scene.Estate.Troubles[Part.Grid].IsSet = true;
 
         var lie = new Refusal(RefusalCode.PolicySuperseded, "a lie");
         holders[0].Intercept = (kind, answer) => kind == EnclaveCallKind.DescribeShare ? lie : answer;
         holders[1..].ForEach(holder => holder.Kill());
-        await Key.Queue.ApproveAsync(change);
+        await Key.Changes.ApproveAsync(change);
         await World.SleepAsync(30);
-        var status = await StatusAsync(change.Id);
+        var status = await StatusAsync(change);
         Assert.Equal(("open", "grid.unavailable"), (status.State, status.Refusal?.Code));
 
         holders[1..].ForEach(holder => holder.Start());
         await World.SleepAsync(130);
-        Assert.Equal("done", (await StatusAsync(change.Id)).State);
+        Assert.Equal("done", (await StatusAsync(change)).State);
     }
 
     [Fact]
@@ -101,7 +101,7 @@ public sealed class InterruptedChangeTests : PayingDeskTests
         await OpenAsync("ecdsa");
         var (site, holders) = (Scene.Estate.Home, Scene.Estate.Enclaves.ToList());
         var (inForce, nodes) = await Key.DescribeAsync(site);
-        var change = await Key.Queue.FileAsync(inForce, PolicyChanges.NextPrice(Scene, inForce), nodes);
+        var change = await Key.Changes.FileAsync(inForce, PolicyChanges.NextPrice(Scene, inForce), nodes);
         Scene.Estate.Troubles[Part.Grid].IsSet = true;
         using (var database = SimulatedDatabase.Open(site.Database.Folder, "grains.db"))
         using (var forget = database.CreateCommand())
@@ -112,12 +112,12 @@ public sealed class InterruptedChangeTests : PayingDeskTests
 
         await site.RestartAsync();
         holders.ForEach(holder => holder.Kill());
-        await Key.Queue.ApproveAsync(change);
+        await Key.Changes.ApproveAsync(change);
         await World.SleepAsync(30);
         holders.ForEach(holder => holder.Start());
         await World.SleepAsync(130);
 
-        Assert.Equal("done", (await StatusAsync(change.Id)).State);
+        Assert.Equal("done", (await StatusAsync(change)).State);
     }
 
     [Fact]
@@ -125,20 +125,20 @@ public sealed class InterruptedChangeTests : PayingDeskTests
     {
         await OpenPayingDeskAsync("evm+slow-polls");
         var (inForce, nodes) = await Key.DescribeAsync(Desk.Estate.Home);
-        var change = await Key.Queue.FileAsync(inForce, PolicyChanges.NextPrice(Scene, inForce), nodes);
+        var change = await Key.Changes.FileAsync(inForce, PolicyChanges.NextPrice(Scene, inForce), nodes);
         Desk.Estate.Troubles[Part.Grid].IsSet = true;
 
         // The operator first replaces the machines, and can restore the key only when they serve.
         Scene.Mishaps.LoseNodes(World.Dice.For("site"), Desk.Estate.Enclaves.Count);
         Assert.NotNull(await Scene.AttendAsync().WhyNot());
         await World.SleepAsync(60);
-        await Key.Queue.ApproveAsync(change);
+        await Key.Changes.ApproveAsync(change);
         await World.SleepAsync(10);
-        Assert.Equal("key.unknown", (await StatusAsync(change.Id)).Refusal?.Code);
+        Assert.Equal("key.unknown", (await StatusAsync(change)).Refusal?.Code);
 
         await InsistAsync("the key is restored", Scene.AttendAsync);
         await World.SleepAsync(130);
-        Assert.Equal("done", (await StatusAsync(change.Id)).State);
+        Assert.Equal("done", (await StatusAsync(change)).State);
     }
 
     [Fact]
@@ -152,19 +152,19 @@ public sealed class InterruptedChangeTests : PayingDeskTests
         await site.RestartAsync();
         Assert.NotNull(await Scene.AttendAsync().WhyNot());
         await World.SleepAsync(60);
-        var change = await Key.Queue.FileAsync(inForce, PolicyChanges.NextPrice(Scene, inForce), nodes);
-        await Key.Queue.ApproveAsync(change);
+        var change = await Key.Changes.FileAsync(inForce, PolicyChanges.NextPrice(Scene, inForce), nodes);
+        await Key.Changes.ApproveAsync(change);
         await World.SleepAsync(130);
 
-        var waiting = await StatusAsync(change.Id);
+        var waiting = await StatusAsync(change);
         foreach (var rejection in Scene.Estate.Admins.Papers.Admins.Select(admin => admin.Reject(waiting.Hash)))
             await site
-                .Grid.RejectAsync(change.Id, new(rejection.Certificate, rejection.Signature, rejection.Reason), Cancellation)
+                .Grid.RejectAsync(change, new(rejection.Certificate, rejection.Signature, rejection.Reason), Cancellation)
                 .OrSetback();
         await InsistAsync("the key is restored", Scene.AttendAsync);
         await World.SleepAsync(130);
 
-        Assert.Equal("request.rejected", (await StatusAsync(change.Id)).Refusal?.Code);
+        Assert.Equal("request.rejected", (await StatusAsync(change)).Refusal?.Code);
         Assert.Equal(inForce.Hash(), (await Key.DescribeAsync(site)).Policy.Hash());
     }
 
@@ -174,15 +174,15 @@ public sealed class InterruptedChangeTests : PayingDeskTests
         await OpenAsync("ecdsa");
         var (site, holders) = (Scene.Estate.Home, Scene.Estate.Enclaves.ToList());
         var (inForce, nodes) = await Key.DescribeAsync(site);
-        var change = await Key.Queue.FileAsync(inForce, PolicyChanges.NextPrice(Scene, inForce), nodes);
+        var change = await Key.Changes.FileAsync(inForce, PolicyChanges.NextPrice(Scene, inForce), nodes);
         Scene.Estate.Troubles[Part.Grid].IsSet = true;
 
         // The holders take the change, but the silo hears neither that nor which policy they have.
         var lost = new Refusal(RefusalCode.EnclaveDetached, "the answer is lost");
-        var id = Encoding.UTF8.GetBytes(change.Id.ToString());
+        var id = Encoding.UTF8.GetBytes(change.ToString());
         foreach (var holder in holders)
             holder.Intercept = (kind, answer) => kind == EnclaveCallKind.DescribeHolding || answer.Span.IndexOf(id) >= 0 ? lost : answer;
-        await Key.Queue.ApproveAsync(change);
+        await Key.Changes.ApproveAsync(change);
         await World.SleepAsync(10);
         holders[1..].ForEach(Scene.Mishaps.Lose);
         holders.ForEach(holder => holder.Intercept = null);
@@ -192,13 +192,9 @@ public sealed class InterruptedChangeTests : PayingDeskTests
         await World.SleepAsync(190);
         holders[0].Kill();
 
-        var waiting = await StatusAsync(change.Id);
+        var waiting = await StatusAsync(change);
         var rejection = Scene.Estate.Admins.Papers.Admins[0].Reject(waiting.Hash);
-        var answer = await site.Grid.RejectAsync(
-            change.Id,
-            new(rejection.Certificate, rejection.Signature, rejection.Reason),
-            Cancellation
-        );
+        var answer = await site.Grid.RejectAsync(change, new(rejection.Certificate, rejection.Signature, rejection.Reason), Cancellation);
         Assert.Contains("restore the key first", waiting.Refusal?.Detail, StringComparison.Ordinal);
         Assert.Equal(RefusalCode.StateConflict, answer.Refusal?.Code);
     }
@@ -218,10 +214,10 @@ public sealed class InterruptedChangeTests : PayingDeskTests
         await site.RestartAsync(() => site.Database.GoBackTo(copy));
         Assert.NotNull(await Scene.AttendAsync().WhyNot());
         await World.SleepAsync(60);
-        var rival = await Key.Queue.FileAsync(forgotten, PolicyChanges.NextPrice(Scene, forgotten, markup: 7), nodes);
-        await Key.Queue.ApproveAsync(rival);
+        var rival = await Key.Changes.FileAsync(forgotten, PolicyChanges.NextPrice(Scene, forgotten, markup: 7), nodes);
+        await Key.Changes.ApproveAsync(rival);
         await World.SleepAsync(130);
-        Assert.Contains("restore the key first", (await StatusAsync(rival.Id)).Refusal?.Detail, StringComparison.Ordinal);
+        Assert.Contains("restore the key first", (await StatusAsync(rival)).Refusal?.Detail, StringComparison.Ordinal);
 
         await InsistAsync("the key is restored", Scene.AttendAsync);
         await World.SleepAsync(130);

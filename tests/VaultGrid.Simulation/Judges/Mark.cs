@@ -36,6 +36,7 @@ internal enum Mark
     ClientFrozen,
     FreezeHidden,
     CountForged,
+    RemovalOvertaken,
     Failover,
     NodeReplaced,
     NodeRestored,

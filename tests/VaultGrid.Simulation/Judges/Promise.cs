@@ -79,6 +79,9 @@ internal enum Promise
 
     /// <summary>Every change that was filed is in force, or has ended and says why.</summary>
     ChangesEnd,
+
+    /// <summary>A payee whose removal the quorum has approved is not paid, whichever change came between the approvals.</summary>
+    RemovalActs,
     RefreshEnds,
 
     /// <summary>Every share that is left is of the newest version, under the policy that the quorum enacted last.</summary>

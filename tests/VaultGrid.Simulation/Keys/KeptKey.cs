@@ -20,7 +20,7 @@ internal abstract class KeptKey(Estate estate, KeyPolicy first)
     /// <summary>The last change of the policy that was approved and then rejected.</summary>
     protected PerformCall? Rejected { get; private set; }
 
-    public QueuedChanges Queue => field ??= new(this, estate);
+    public OpenChanges Changes => field ??= new(this, estate);
 
     public abstract Task CreateAsync();
 

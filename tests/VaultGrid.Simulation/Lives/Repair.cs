@@ -49,7 +49,7 @@ internal sealed class Repair(Scene scene, Task work)
                 await UntilAsync(Promise.GridIsMended, shared.TakeSitesBackAsync);
         }
 
-        await UntilAsync(Promise.ChangesEnd, scene.Key.Queue.DemandEndedAsync);
+        await UntilAsync(Promise.ChangesEnd, scene.Key.Changes.DemandEndedAsync);
         await UntilAsync(Promise.KeySigns, scene.Freezing.LiftForGoodAsync);
         if (scene.Business is { } business)
             await DemandOfAsync(business);

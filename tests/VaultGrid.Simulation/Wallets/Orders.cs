@@ -44,10 +44,12 @@ internal sealed class Orders(Desk desk, DeskModel model, Withdrawals withdrawals
     }
 
     /// <summary>An order that the rules allow: by an own call, unless a total may stand in its way.</summary>
-    public Withdrawal Small(Account account)
+    public Withdrawal Small(Account account) => SmallFor(Payees.Regular, account);
+
+    public Withdrawal SmallFor(int payee, Account account)
     {
         var isOwnCall = account.IsHot && !(model.TotalOf(account.Chain.Coin, isOwnCall: true)?.Left < DeskRules.Each);
-        return Add(account, account.Chain.Coin, Payees.Regular, SmallAmount, isOwnCall ? null : TimeSpan.Zero);
+        return Add(account, account.Chain.Coin, payee, SmallAmount, isOwnCall ? null : TimeSpan.Zero);
     }
 
     private static decimal Usual(Dice dice) => dice.Between(2, 20) / 100m;

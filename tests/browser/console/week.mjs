@@ -35,9 +35,9 @@ async function benApproves(title) {
 
 const isDone = path => until(`/v1/requests/${path.slice('request/'.length).split('?')[0]}`, ({ state }) => state === 'done');
 
-step('three changes are open at once, and all take effect in whatever order they are approved', async () => {
+step('three changes are open at once, and are approved as one request that shows them all', async () => {
   await askPrice('3100', 'monthly price');
-  const payees = await ask(async () => {
+  await ask(async () => {
     await click('Add from a file');
     const buffer = Buffer.from(`\ufeffName;Address\r\n${PAYEES.join('\r\n')}\r\n`, 'utf16le');
     await dialog.getByLabel('File').setInputFiles({ name: 'shops.csv', mimeType: 'text/csv', buffer });
@@ -47,14 +47,15 @@ step('three changes are open at once, and all take effect in whatever order they
   await visit(ben);
   assert.equal(await main.locator('.needs li', { hasText: 'for the key desk' }).count(), 3);
   await inspectLayout('week-inbox');
-  await benApproves('Add 20 payees');
-  await sees('Approving this approves none of that');
-  assert.equal(await main.locator('.differences p').count(), PAYEES.length);
-  await inspectLayout('week-waiting');
-  await benApproves('Set the price of ETH to 3100.00 USD');
-  await isDone(payees);
-  await benApproves('Remove the payee');
-  await sees('Approved and carried out');
+  await visit(ben, `keys/${account.key}`);
+  await navigate(() => click('Approve 3 changes as one'));
+  for (const part of ['3100', 'shop-19', PAYEE]) await sees(part);
+  await inspectLayout('week-combined');
+  await approve();
+  const all = new URL(page.url()).hash.slice(2);
+  await visit(ada, all);
+  await approve();
+  await isDone(all);
 
   await visit(ada, `keys/${account.key}`);
   await sees('3,100.00 USD');
@@ -62,19 +63,23 @@ step('three changes are open at once, and all take effect in whatever order they
   assert.equal(await main.getByRole('table', { name: 'Payees' }).getByText(PAYEE).count(), 0);
 });
 
-step('a price that a removal has overtaken says so, and is asked again with one click', async () => {
+step('a price that a removal has overtaken is filed again, and its asker withdraws another', async () => {
   const price = await askPrice('3200', 'the market has moved');
   await askRemoval('shop-19', 'it has closed');
   await benApproves('Remove the payee shop-19');
   await until(`/v1/requests/${price.slice('request/'.length).split('?')[0]}`, ({ state }) => state === 'refused');
 
-  await visit(ada);
-  await sees('Not in force: Set the price of ETH to 3200.00 USD');
+  await visit(ada, price);
   await inspectLayout('week-overtaken');
-  await navigate(() => click('Ask again'));
+  await follow('This one was filed again');
   await approve();
   await benApproves('Set the price of ETH to 3200.00 USD');
   await sees('Approved and carried out');
+
+  await askPrice('32000', 'a slip');
+  await visit(ada, `keys/${account.key}`);
+  await click('Withdraw');
+  await sees('Withdrawn by');
 });
 
 step('a lift shows who froze and what will leave, and a thief’s payment is rejected there', async () => {
