@@ -48,11 +48,38 @@ public sealed class FreezeTests : IAsyncLifetime
 
         await Node.RefusesAsync(RefusalCode.StateConflict, new FreezeCall(first), "was lifted");
         await Node.RefusesAsync(RefusalCode.StateConflict, Change(Grid.KeyPolicy(after: _policy)), "carry on");
-        await Node.RefusesAsync(RefusalCode.StateConflict, Change(Next() with { Lifts = _policy.Lifts.Lifting(null, uint.MaxValue) }));
+        await Node.RefusesAsync(RefusalCode.StateConflict, Change(Next() with { Lifts = _policy.Lifts.Lifting(null, ulong.MaxValue / 2) }));
 
         await Node.AskAsync(new FreezeCall(Grid.Admins[2].Freeze(_key, round: 1)));
         await Node.AskAsync(lift);
         await Node.RefusesAsync(RefusalCode.KeyFrozen, Signature());
+    }
+
+    [Fact]
+    public async Task Later_freeze_outlasts_the_lift_of_an_earlier_one()
+    {
+        var first = Grid.Admins[0].Freeze(_key);
+        var round = KeyFreeze.Draft(_key, _policy, "why").Value.Dated(_policy, Grid.Now, standing: []).Mark.Round;
+        var second = Grid.Admins[2].Freeze(_key, round: round);
+        foreach (var freeze in new[] { first, second, first })
+            await Node.AskAsync(new FreezeCall(freeze));
+        await Node.RefusesAsync(RefusalCode.ApprovalInvalid, new FreezeCall(first with { Reason = "other words" }));
+
+        await EnactAsync(_policy.Lifting(first));
+        await Node.RefusesAsync(RefusalCode.KeyFrozen, Signature());
+        Assert.Equal([second.Mark], await ReceiptAsync());
+
+        await EnactAsync(_policy.Lifting(second));
+        Assert.IsType<Performed.Signed>(await Node.AskAsync(Signature()));
+    }
+
+    [Fact]
+    public void Draft_comes_after_every_true_freeze_whatever_the_clock_says()
+    {
+        var (draft, ahead) = (KeyFreeze.Draft(_key, _policy, "why").Value, (ulong)Grid.Now.AddHours(1).ToUnixTimeSeconds());
+        var standing = Grid.Admins[0].Freeze(_key, round: ahead);
+
+        Assert.Equal(ahead + 1, draft.Dated(_policy, Grid.Now, [standing, standing with { Mark = new(null, ahead + 9) }]).Mark.Round);
     }
 
     [Fact]
@@ -62,6 +89,7 @@ public sealed class FreezeTests : IAsyncLifetime
         await Node.AskAsync(new FreezeCall(abuser.Freeze(_key)));
         await EnactAsync(Next() with { Admins = _policy.Admins.Remove(PolicyAdmin.Of(abuser.Parsed)) });
         await Node.RefusesAsync(RefusalCode.KeyFrozen, Signature());
+        await Node.RefusesAsync(RefusalCode.ApprovalStranger, new FreezeCall(abuser.Freeze(_key, round: 1)));
 
         await EnactAsync(_policy.Lifting(abuser.Freeze(_key)));
         await Node.RefusesAsync(RefusalCode.ApprovalStranger, new FreezeCall(abuser.Freeze(_key, round: 1)));
@@ -90,7 +118,7 @@ public sealed class FreezeTests : IAsyncLifetime
             (RefusalCode.ApprovalInvalid, admin.Freeze(_key, "payouts") with { Mark = default }),
             (RefusalCode.InputMalformed, admin.Freeze(_key) with { Reason = "" }),
             (RefusalCode.ResourceUnknown, admin.Freeze(_key, "nobody")),
-            (RefusalCode.StateStale, admin.Freeze(_key, round: 1)),
+            (RefusalCode.StateStale, admin.Freeze(_key, round: ulong.MaxValue)),
             (RefusalCode.KeyUnknown, admin.Freeze(default)),
         ];
         foreach (var (code, freeze) in wrong)

@@ -8,12 +8,15 @@ internal static class FreezeIntake
     {
         if (policies.HaveCarriedOut(freeze.Mark))
             return new Refusal(RefusalCode.PolicySuperseded, $"a policy has carried out this removal of {freeze.Mark.Subject}");
-        var kept = state.Freezes.InForce(freeze.Key, policies.Current).All.FirstOrDefault(one => one.Mark.Covers(freeze.Mark));
+        var kept = state.Freezes.InForce(freeze.Key, policies.Current).All.FirstOrDefault(one => one.Mark.HasSubjectOf(freeze.Mark));
 
         // One that can't be verified any more gives way to one that can, so that new holders take it.
         if (kept is not null && (kept == freeze || (kept.Mark == freeze.Mark && Check(kept, policies) is null)))
             return new Step<Done>(state, default);
-        if (Check(freeze, policies) is { } refusal)
+
+        // Or somebody who was removed could outdate one lift after the other.
+        var isRaising = kept is not null && !kept.Mark.Covers(freeze.Mark);
+        if ((isRaising ? FreezeCheck.Under(policies.Current, freeze).Refusal : Check(freeze, policies)) is { } refusal)
             return refusal;
 
         var next = FreezeSet.Of([freeze, .. state.Freezes.All]);
