@@ -84,6 +84,8 @@ public sealed class RoundTripTests(RelayFixture fixture) : IClassFixture<RelayFi
         },
         [nameof(IVaultGrid.GetFreezesAsync)] = async grid =>
             (await grid.GetFreezesAsync(Cluster, Filled.Of<Hash256>(), default).Value(), [Cluster, Filled.Of<Hash256>()]),
+        [nameof(IVaultGrid.FindFreezableKeysAsync)] = async grid =>
+            (await grid.FindFreezableKeysAsync("funds", default).Value(), ["funds"]),
         [nameof(IVaultGrid.GetAuditLogAsync)] = async grid => (await grid.GetAuditLogAsync(Cluster, default).Value(), [Cluster]),
         [nameof(IVaultGrid.ListAuditAsync)] = async grid => (await grid.ListAuditAsync(Cluster, Page, default).Value(), [Cluster, Page]),
         [nameof(IVaultGrid.ProveAuditAsync)] = async grid =>

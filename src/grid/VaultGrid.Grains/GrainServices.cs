@@ -40,6 +40,7 @@ public static class GrainServices
         services.AddSingleton<PolicyView>();
         services.AddSingleton<FreezeView>();
         services.AddSingleton<FreezeCourier>();
+        services.AddSingleton<StoredKeys>();
         services.AddSingleton<ScreeningDesk>();
         services.AddSingleton<BridgeAdmission>();
         services.AddSingleton<EnclaveInstruments>();

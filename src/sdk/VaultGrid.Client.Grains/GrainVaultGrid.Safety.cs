@@ -28,6 +28,10 @@ public sealed partial class GrainVaultGrid
         GrainDoor.AskAsync(() => Freezes.GetAsync(key, cancellationToken), Mapping.ToStatus);
 
     /// <inheritdoc/>
+    public Task<Outcome<Page<FreezableKeyStatus>>> FindFreezableKeysAsync(string key, CancellationToken cancellationToken) =>
+        GrainDoor.AskAsync(() => Freezes.FindAsync(key, cancellationToken), Mapping.ToFreezableKeys);
+
+    /// <inheritdoc/>
     public Task<Outcome<Page<KeySafetyStatus>>> ListKeySafetyAsync(KeySafetyQuery query, CancellationToken cancellationToken) =>
         ListKeySafetyAsync(query, sees: _ => true, cancellationToken);
 

@@ -42,6 +42,8 @@ internal sealed partial class GrainWallet(IGrainFactory grains, string caller) :
     {
         if (page is not PaymentQuery { State: { } name })
             return PageAsync(page, () => Door.ListPaymentsAsync(account, page.After, page.Limit, cancellationToken), Mapping.ToStatus);
+        if (name == PaymentQuery.Open)
+            return PageAsync(page, () => Door.ListOpenPaymentsAsync(account, page.After, page.Limit, cancellationToken), Mapping.ToStatus);
         return Mapping.ToPaymentState(name).Is(out var state, out var refusal)
             ? PageAsync(
                 page,

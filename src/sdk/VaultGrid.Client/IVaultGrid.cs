@@ -232,6 +232,12 @@ public interface IVaultGrid
             new Refusal(RefusalCode.InputUnsupported, "this implementation of IVaultGrid freezes no keys")
         );
 
+    /// <summary>The keys of a name, or the key of a hash, that the caller sees. No holder is waited for, so a freeze begins here.</summary>
+    Task<Outcome<Page<FreezableKeyStatus>>> FindFreezableKeysAsync(string key, CancellationToken cancellationToken) =>
+        Task.FromResult<Outcome<Page<FreezableKeyStatus>>>(
+            new Refusal(RefusalCode.InputUnsupported, "this implementation of IVaultGrid freezes no keys")
+        );
+
     /// <summary>For each key that the caller sees: how many more holders it can lose, and whether it has a tested backup.</summary>
     Task<Outcome<Page<KeySafetyStatus>>> ListKeySafetyAsync(KeySafetyQuery query, CancellationToken cancellationToken) =>
         Task.FromResult<Outcome<Page<KeySafetyStatus>>>(

@@ -26,10 +26,10 @@ public sealed class GuardedGridTests(GuardedGridTests.Customers customers) : ICl
 
     [Theory]
     [InlineData("client/stranger", "")]
-    [InlineData("client/nova", "GetChecks ListRequests ListKeySafety ListKeyLimits ListExpiries List")]
+    [InlineData("client/nova", "GetChecks ListRequests FindFreezableKeys ListKeySafety ListKeyLimits ListExpiries List")]
     [InlineData(
         "client/see",
-        "GetCluster GetChecks GetNode GetRequest ListRequests ListKeys GetKey GetAccount AttestNode GetClusterRecords GetNodeState GetBackups FreezeKey GetFreezes ListKeySafety ListKeyLimits ListExpiries List Get GetEvidence GetCeremony GetSessionKey"
+        "GetCluster GetChecks GetNode GetRequest ListRequests ListKeys GetKey GetAccount AttestNode GetClusterRecords GetNodeState GetBackups FreezeKey GetFreezes FindFreezableKeys ListKeySafety ListKeyLimits ListExpiries List Get GetEvidence GetCeremony GetSessionKey"
     )]
     [InlineData("client/file", "GetWrapKey Submit Approve Reject Withdraw AddComparison")]
     [InlineData("client/execute", "Execute BackupKey Sign Evaluate")]
@@ -74,7 +74,7 @@ public sealed class GuardedGridTests(GuardedGridTests.Customers customers) : ICl
         }
 
         Assert.Equal(
-            "Approve Reject GetRequest ListRequests ListKeys GetKey AttestNode GetClusterRecords GetNodeState VerifyBackup FreezeKey GetFreezes ListKeyLimits List Get GetEvidence GetSessionKey ListChains ListAccounts FindPayment ListScreenings AddVerdict",
+            "Approve Reject GetRequest ListRequests ListKeys GetKey AttestNode GetClusterRecords GetNodeState VerifyBackup FreezeKey GetFreezes FindFreezableKeys ListKeyLimits List Get GetEvidence GetSessionKey ListChains ListAccounts FindPayment ListScreenings AddVerdict",
             await OpenAsync("admin/1", RefusalCode.CallerRefused)
         );
         Assert.Equal("ListAccounts FindPayment", await OpenAsync("admin/9", RefusalCode.CallerRefused, RefusalCode.RequestUnknown));

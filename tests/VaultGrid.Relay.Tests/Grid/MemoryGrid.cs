@@ -232,6 +232,9 @@ internal sealed class MemoryGrid(string authorities) : IVaultGridProvider
         public Task<Outcome<KeyFreezes>> GetFreezesAsync(ClusterId cluster, Hash256 key, CancellationToken cancellationToken) =>
             grid.ReplyAsync<KeyFreezes>(caller, [cluster, key], cancellationToken);
 
+        public Task<Outcome<Page<FreezableKeyStatus>>> FindFreezableKeysAsync(string key, CancellationToken cancellationToken) =>
+            grid.ReplyAsync<Page<FreezableKeyStatus>>(caller, [key], cancellationToken);
+
         public Task<Outcome<Page<KeySafetyStatus>>> ListKeySafetyAsync(KeySafetyQuery query, CancellationToken cancellationToken) =>
             grid.ReplyAsync<Page<KeySafetyStatus>>(caller, [query], cancellationToken);
 

@@ -24,6 +24,10 @@ public interface IWalletBridgeGrain : IGrainWithStringKey
     [Alias("accounts")]
     Task<Answer<WalletPage<WalletAccount>>> ListAccountsAsync(string? after, int limit, CancellationToken cancellationToken);
 
+    /// <summary>The payments of an account and of its deposit addresses that have not ended, and are in no block.</summary>
+    [Alias("payments-open")]
+    Task<Answer<WalletPage<Payment>>> ListOpenPaymentsAsync(string account, string? after, int limit, CancellationToken cancellationToken);
+
     /// <summary>One account.</summary>
     [Alias("account")]
     Task<Answer<WalletAccount>> GetAccountAsync(string account, CancellationToken cancellationToken);

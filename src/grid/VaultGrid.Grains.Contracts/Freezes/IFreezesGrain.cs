@@ -8,6 +8,10 @@ public interface IFreezesGrain : IGrainWithStringKey
     [Alias("freeze")]
     Task<Answer<FreezeReports>> FreezeAsync(ClusterId cluster, GivenFreeze freeze, CancellationToken cancellationToken);
 
+    /// <summary>Verifies and stores a freeze that another site brings to a holder of this one.</summary>
+    [Alias("hear")]
+    Task HearAsync(GivenFreeze freeze, CancellationToken cancellationToken);
+
     /// <summary>Takes in the freezes that only nodes know, drops the lifted ones, and brings the others to their holders.</summary>
     /// <param name="key">The hash of a key's birth record; null for all keys.</param>
     /// <param name="cancellationToken">Gives up waiting.</param>

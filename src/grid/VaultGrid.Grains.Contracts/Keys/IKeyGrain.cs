@@ -8,6 +8,10 @@ public interface IKeyGrain : IGrainWithStringKey
     [Alias("get")]
     Task<Answer<KeyReport>> GetAsync(CancellationToken cancellationToken);
 
+    /// <summary>The last report, which may be of an earlier policy; no node is asked. <c>key.unknown</c> without one.</summary>
+    [Alias("stored")]
+    Task<Answer<KeyReport>> GetStoredAsync(CancellationToken cancellationToken);
+
     /// <summary>The extended public key at a path that the policy leads to.</summary>
     [Alias("account")]
     Task<Answer<AccountReport>> GetAccountAsync(string path, CancellationToken cancellationToken);

@@ -22,6 +22,10 @@ public interface ISharedKeyGrain : IGrainWithStringKey
     [Alias("shares")]
     Task<Answer<SharesReport>> GetSharesAsync(bool fresh, CancellationToken cancellationToken);
 
+    /// <summary>What the grid has stored of it, if it is in use. No holder and no other site is asked.</summary>
+    [Alias("stored")]
+    Task<Answer<SharedKeyReport>> GetStoredAsync(CancellationToken cancellationToken);
+
     /// <summary>Its policy in force, without asking a holder; <c>key.unknown</c>.</summary>
     [Alias("policy")]
     Task<Answer<PolicyNews>> GetPolicyAsync(CancellationToken cancellationToken);

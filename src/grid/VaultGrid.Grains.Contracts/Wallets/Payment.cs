@@ -152,6 +152,10 @@ public sealed record Payment
     [Id(45)]
     public bool IsRejected { get; init; }
 
+    /// <summary>Who has stopped it. The wallet then sends nothing of it but a cancellation.</summary>
+    [Id(70), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? StoppedBy { get; init; }
+
     /// <summary>True where it was dropped although it may have been paid.</summary>
     [Id(63)]
     public bool IsAbandoned { get; init; }

@@ -74,6 +74,10 @@ public sealed record ReplacePayment(
     /// <summary>True asks the key's quorum to approve the replacement of a payment that an own call has signed.</summary>
     [Id(7)]
     public bool ByQuorum { get; init; }
+
+    /// <summary>True cancels for good: the payment is never sent, whatever becomes of its cancellation.</summary>
+    [Id(8)]
+    public bool Stops { get; init; }
 }
 
 /// <summary>Brings the signed form of a payment's transaction.</summary>

@@ -112,6 +112,34 @@ internal sealed partial class WalletBridgeGrain(BridgeAdmission admission, IWall
             cancellationToken
         );
 
+    public Task<Answer<WalletPage<Payment>>> ListOpenPaymentsAsync(
+        string account,
+        string? after,
+        int limit,
+        CancellationToken cancellationToken
+    )
+    {
+        return ReadAsync<WalletPage<Payment>>(
+            account,
+            async found =>
+            {
+                var open = new List<Payment>();
+                foreach (
+                    var busy in (await store.ListBusyAsync(cancellationToken)).Where(one =>
+                        one.Name == found.Name || one.Parent == found.Name
+                    )
+                )
+                    open.AddRange(await store.ListUnderWayAsync(busy.Name, cancellationToken));
+                var rest = open.Where(payment => payment.Receipt is null && string.CompareOrdinal(CursorOf(payment), after) > 0)
+                    .OrderBy(CursorOf, StringComparer.Ordinal);
+                return WalletPages.Cut([.. rest.Take(limit + 1).Select(payment => Told(payment.WithoutBytes()))], limit, CursorOf);
+            },
+            cancellationToken
+        );
+
+        static string CursorOf(Payment payment) => $"{payment.Account}.{payment.Number:D19}";
+    }
+
     public Task<Answer<Payment>> GetPaymentAsync(string account, string payment, CancellationToken cancellationToken) =>
         EnterAsync<Payment>(account, payment, async grain =>
             await store.FindPaymentAsync(account, payment, cancellationToken) is { } found

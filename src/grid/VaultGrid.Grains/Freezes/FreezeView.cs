@@ -19,10 +19,10 @@ internal sealed class FreezeView(
 {
     private static readonly TimeSpan FreshFor = TimeSpan.FromSeconds(1);
 
-    // While the grain's silo is being replaced, keys that aren't frozen go on by the last copy.
-    private static readonly TimeSpan PauseAfterFailure = TimeSpan.FromSeconds(10);
+    // While the grain's silo is being replaced, keys that aren't frozen sign on by the last copy.
+    private static readonly TimeSpan PatienceAfterFailure = TimeSpan.FromMilliseconds(100);
 
-    private volatile Snapshot _snapshot = new(FreezeSet.None, Generation: -1, 0, TimeSpan.Zero);
+    private volatile Snapshot _snapshot = new(FreezeSet.None, Generation: -1, 0, IsSure: true);
     private int _generation;
 
     private IFreezesGrain Grain => grains.GetGrain<IFreezesGrain>(IGridGrain.Key);
@@ -61,6 +61,17 @@ internal sealed class FreezeView(
         if (known.Generation == Volatile.Read(ref _generation) && known.Freezes.OfKey(key).IsEmpty)
             return null;
         return await CheckClientsAsync(key, [client]);
+    }
+
+    /// <summary>A key's freezes for what no holder checks again, so never by a copy that could not be renewed.</summary>
+    public async ValueTask<Outcome<FreezeSet>> SurelyOfAsync(Hash256 key)
+    {
+        var known = _snapshot;
+        if (!known.IsSure || !IsCurrent(known))
+            known = await AskAsync(options.Value.StatusTimeout);
+        return known.IsSure
+            ? known.Freezes.OfKey(key)
+            : new Refusal(RefusalCode.GridUnavailable, "the silo can't tell now whether the key is frozen");
     }
 
     /// <summary>Refuses a lift that holders would take for the end of a freeze which came after it; <c>state.conflict</c>.</summary>
@@ -114,22 +125,24 @@ internal sealed class FreezeView(
 
     private async ValueTask<FreezeSet> GetAsync(bool fresh)
     {
-        var (known, generation) = (_snapshot, Volatile.Read(ref _generation));
-        if (!fresh && known.Generation == generation && time.GetElapsedTime(known.Taken) < known.Life)
+        var known = _snapshot;
+        if (!fresh && IsCurrent(known))
             return known.Freezes;
+        return (await AskAsync(fresh || known.IsSure ? options.Value.StatusTimeout : PatienceAfterFailure)).Freezes;
+    }
 
+    private bool IsCurrent(Snapshot known) =>
+        known.Generation == Volatile.Read(ref _generation) && time.GetElapsedTime(known.Taken) < FreshFor;
+
+    // An answer is as old as its question.
+    private async Task<Snapshot> AskAsync(TimeSpan patience)
+    {
+        var (generation, asked) = (Volatile.Read(ref _generation), time.GetTimestamp());
         var listing = Grain.ListAsync(CancellationToken.None);
-        await listing.EndsWithinAsync(options.Value.StatusTimeout, time, CancellationToken.None);
-        var next = listing.IsCompletedSuccessfully
-            ? new Snapshot(
-                FreezeSet.Of((await listing).All.Select(report => report.Freeze.Read())),
-                generation,
-                time.GetTimestamp(),
-                FreshFor
-            )
-            : new Snapshot(_snapshot.Freezes, generation, time.GetTimestamp(), PauseAfterFailure);
-        _snapshot = next;
-        return next.Freezes;
+        await listing.EndsWithinAsync(patience, time, CancellationToken.None);
+        return _snapshot = listing.IsCompletedSuccessfully
+            ? new Snapshot(FreezeSet.Of((await listing).All.Select(report => report.Freeze.Read())), generation, asked, IsSure: true)
+            : new Snapshot(_snapshot.Freezes, generation, time.GetTimestamp(), IsSure: false);
     }
 
     private static ReadOnlyMemory<byte> CallerOf(ReadOnlyMemory<byte> asked) =>
@@ -147,5 +160,5 @@ internal sealed class FreezeView(
         }
     }
 
-    private sealed record Snapshot(FreezeSet Freezes, int Generation, long Taken, TimeSpan Life);
+    private sealed record Snapshot(FreezeSet Freezes, int Generation, long Taken, bool IsSure);
 }

@@ -12,6 +12,7 @@ internal sealed class FreezesGrain(
     [Kept("freezes")] Kept<FreezesState> kept,
     FreezeCourier courier,
     FreezeView view,
+    StoredKeys keys,
     PolicyView policies,
     AuthoritiesView authorities,
     TimeProvider time
@@ -27,7 +28,7 @@ internal sealed class FreezesGrain(
     public async Task<Answer<FreezeReports>> FreezeAsync(ClusterId cluster, GivenFreeze freeze, CancellationToken cancellationToken)
     {
         var given = freeze.Read();
-        if (await PolicyAsync(given.Key, cluster) is not { } policy)
+        if (((await AdmittingAsync(given))?.Policy ?? await PolicyAsync(given.Key, cluster)) is not { } policy)
             return new Refusal(RefusalCode.KeyUnknown, $"cluster {cluster} has no key {given.Key}, or no node tells its policy now");
         if (!FreezeCheck.Under(policy, given).Is(out var signer, out var refusal))
             return refusal;
@@ -39,6 +40,15 @@ internal sealed class FreezesGrain(
         // Stored first: from here on this grid asks no holder to sign, whichever of them are away.
         await ChangeAsync(state => state.WithoutLifted(given.Key, policy).With(given, cluster, policy, time.GetUtcNow()));
         return new FreezeReports([.. await SpreadAsync(given.Key, cluster, heard: [], isNew: true)]);
+    }
+
+    public async Task HearAsync(GivenFreeze freeze, CancellationToken cancellationToken)
+    {
+        var heard = freeze.Read();
+        if (kept.State.Covers(heard) || await AdmittingAsync(heard) is not (var cluster, var policy))
+            return;
+        if (await CheckCertificateAsync(FreezeCheck.Under(policy, heard).Value) is null)
+            await ChangeAsync(state => state.WithoutLifted(heard.Key, policy).With(heard, cluster, policy, time.GetUtcNow()));
     }
 
     public async Task<Answer<FreezeReports>> SpreadAsync(Hash256? key, CancellationToken cancellationToken)
@@ -102,6 +112,14 @@ internal sealed class FreezesGrain(
             .OrderByDescending(same => same.Value)
             .Select(same => same.Key)
             .Where(freeze => !kept.State.Covers(freeze));
+
+    // The stored policy, if the freeze counts under it. That takes no holder's answer.
+    private async Task<(ClusterId Cluster, KeyPolicy Policy)?> AdmittingAsync(KeyFreeze freeze) =>
+        await keys.FindAsync(freeze.Key) is { } key
+        && KeyPolicy.Parse(key.PolicyDocument.Span).Is(out var policy, out _)
+        && FreezeCheck.Under(policy, freeze).Refusal is null
+            ? (key.Clusters[0], policy)
+            : null;
 
     private Task<KeyPolicy?> PolicyAsync(Hash256 key, ClusterId cluster) =>
         policies.InForceAsync(GrainFactory, key, [cluster], CancellationToken.None);

@@ -44,6 +44,11 @@ internal sealed class KeyGrain([Kept("key")] Kept<KeyState> kept, IRequestHistor
         return report with { Signatures = counts.Sum() };
     }
 
+    public Task<Answer<KeyReport>> GetStoredAsync(CancellationToken cancellationToken) =>
+        Task.FromResult<Answer<KeyReport>>(
+            kept.State.Report is { } report ? report : new Refusal(RefusalCode.KeyUnknown, $"no node has described '{_key}' yet")
+        );
+
     public async Task<Answer<AccountReport>> GetAccountAsync(string path, CancellationToken cancellationToken)
     {
         if (!DerivationPath.Parse(path).Is(out var parsed, out var refusal))

@@ -55,6 +55,9 @@ internal sealed partial class SharedKeyGrain(
     public async Task<Answer<SharedKeyReport>> GetKnownAsync(CancellationToken cancellationToken) =>
         (await FindWithRulesInForceAsync(cancellationToken)).Then<SharedKeyReport>(key => ReportOf(key));
 
+    public Task<Answer<SharedKeyReport>> GetStoredAsync(CancellationToken cancellationToken) =>
+        Task.FromResult<Answer<SharedKeyReport>>(InUse().Then<SharedKeyReport>(key => ReportOf(key)));
+
     public async Task<Answer<PolicyNews>> GetPolicyAsync(CancellationToken cancellationToken) =>
         (await FindAsync(cancellationToken)).Then<PolicyNews>(key => new PolicyNews(key.PolicyDocument));
 

@@ -82,6 +82,11 @@ internal sealed class SiteBridgeGrain(OtherSites sites, IOptions<GridGrainOption
             return await HistoryAsync(node.Cluster, cancellationToken);
         if (!_gates.ContainsKey(node) && !(await AttachedAsync(cancellationToken)).Nodes.Contains(node))
             return new Refusal(RefusalCode.EnclaveDetached, $"no silo has an enclave of node {node}");
+
+        // This site's silo stops too, also if its holder hangs.
+        if ((EnclaveCallKind)message.Kind == EnclaveCallKind.Freeze && GuardedEnclave.TryOpen(message.Body, FreezeCall.Read, out var call))
+            GrainFactory.GetGrain<IFreezesGrain>(IGridGrain.Key).HearAsync(new(call.Freeze.ToString()), CancellationToken.None).Ignore();
+
         // A call that was given up may still reach the enclave, so it counts until it is answered.
         return await GateOf(node).PassAsync(site, message, CancellationToken.None);
     }

@@ -11,6 +11,10 @@ internal static class FreezeRoutes
         routes.Get("/console/api/keys/{key}/freezes", async call => await AskAsync(call.Run, await AdministeredKeys.OfRouteAsync(call)));
         routes.Post("/console/api/keys/{key}/freeze", FreezeAsync);
         routes.Post("/console/api/keys/{key}/lift", LiftAsync);
+        routes.Get("/console/api/keys/{key}/payments", async call => new Page<PaymentStatus>(
+            await OpenPayments.OfKeyAsync(call.Run, (await AdministeredKeys.OfRouteAsync(call)).Key),
+            null
+        ));
     }
 
     private static Task<KeyFreezes> AskAsync(Invocation run, NamedKey key) =>
@@ -18,9 +22,13 @@ internal static class FreezeRoutes
 
     private static async Task<FreezeOutcome> FreezeAsync(ApproverCall call)
     {
-        var hash = AdministeredKeys.HashOfRoute(call);
-        var key = await KeyToFreeze.FindAsync(call.Run, call.Person, () => AdministeredKeys.OfRouteAsync(call), one => one.Key == hash);
-        var receipts = await KeyFreezing.SendAsync(call.Run, key, Sign(call, key));
+        var (key, receipts) = await KeyFreezing.FreezeAsync(
+            call.Run,
+            new KeyReference.Shared(AdministeredKeys.HashOfRoute(call)),
+            call.Person,
+            () => AdministeredKeys.OfRouteAsync(call),
+            found => Sign(call, found)
+        );
         if (key.IsHearsay)
             return new FreezeOutcome(StopsSigning: false, KeyFreezing.Unproved);
         return new FreezeOutcome(receipts.StopsSigning, receipts.Summary, key.Policy.KeyId.ToString())
@@ -32,7 +40,7 @@ internal static class FreezeRoutes
 
     private static KeyFreeze Sign(ApproverCall call, KeyToFreeze key)
     {
-        var draft = key.Date(call.Run, KeyFreeze.Draft(key.Key, key.Policy, call.Reason(), call.OptionalText("client")).OrEnd());
+        var draft = key.Date(call.Run, KeyFreeze.Draft(key.Key, key.Policy, call.Reason(), call.OptionalText("client")).OrEnd(), call.Now);
         var freeze = draft with { Certificate = call.Person.Der, Signature = call.Sign(draft.Statement()) };
         call.Run.Screen.Progress($"{call.Person.Identity} signed a freeze of the key {key.Key}");
         return freeze;

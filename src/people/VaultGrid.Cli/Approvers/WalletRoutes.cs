@@ -1,3 +1,4 @@
+using VaultGrid.Cli.Keys;
 using VaultGrid.Client;
 using VaultGrid.WebConsole;
 
@@ -14,6 +15,7 @@ internal static class WalletRoutes
         routes.Get("/v1/wallet/requests/{id}", FindAsync);
         routes.Get("/v1/clusters/{cluster}/screenings/{key}", ScreeningsAsync);
         routes.Get("/console/api" + StatementRoute.Path, StatementAsync);
+        routes.Post("/console/api/accounts/{account}/payments/{id}/stop", StopAsync);
         OfAccount("balances", (_, wallet, account, cancel) => wallet.GetBalancesAsync(account, cancel));
         OfAccount("ledger", (_, wallet, account, cancel) => wallet.GetLedgerAsync(account, cancel));
         OfAccount("watch", (_, wallet, account, cancel) => wallet.GetWatchAsync(account, cancel));
@@ -47,6 +49,15 @@ internal static class WalletRoutes
         var keys = await AdministeredKeys.HashesAsync(call);
         var page = await call.Run.Grid.Wallet.ListAccountsAsync(call.Paged(new PageQuery()), call.Run.Cancellation).OrEnd();
         return page with { Items = [.. page.Items.Where(account => keys.Contains(account.Key))] };
+    }
+
+    private static async Task<PaymentStatus> StopAsync(ApproverCall call)
+    {
+        var (account, id) = (call.Route("account"), call.Route("id"));
+        _ = await OwnAccountAsync(call, account);
+        var stopped = await OpenPayments.StopAsync(call.Run, account, id);
+        call.Run.Screen.Progress($"{call.Person.Identity} stopped payment {id} of {account}");
+        return stopped;
     }
 
     private static async Task<PaymentStatus> FindAsync(ApproverCall call)

@@ -41,6 +41,7 @@ internal static class WalletCommands
                 "Drop a payment that is not signed, or replace one that is by a transaction that pays nobody",
                 cancels: true
             ),
+            new WalletStopCommand(),
             new WalletHistoryCommand(),
             new WalletStatementCommand(),
             new WalletReconcileCommand(),

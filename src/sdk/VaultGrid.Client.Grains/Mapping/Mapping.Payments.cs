@@ -10,6 +10,7 @@ internal static partial class Mapping
         new(payment, cancels, caller, order.FeeCeiling, order.Replaces, cancels && order.GiveUp is true, cancels && order.FreeId is true)
         {
             ByQuorum = order.ByQuorum is true,
+            Stops = cancels && order.Stop is true,
         };
 
     public static Outcome<PaymentState> ToPaymentState(string name)
@@ -17,7 +18,10 @@ internal static partial class Mapping
         var states = Enum.GetValues<PaymentState>();
         return Array.FindIndex(states, state => state.Name() == name) is >= 0 and var index
             ? states[index]
-            : new Refusal(RefusalCode.PageInvalid, $"state is one of {string.Join(", ", states.Select(PaymentStateName))}");
+            : new Refusal(
+                RefusalCode.PageInvalid,
+                $"state is {PaymentQuery.Open}, or one of {string.Join(", ", states.Select(PaymentStateName))}"
+            );
     }
 
     public static PaymentStatus ToStatus(Payment payment) =>

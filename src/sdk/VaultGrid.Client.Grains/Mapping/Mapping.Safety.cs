@@ -11,6 +11,20 @@ internal static partial class Mapping
         return new([.. isRemoval[false].Select(ToFreezeStatus)]) { Removals = isRemoval.Contains(true) ? [.. removals] : null };
     }
 
+    public static Page<FreezableKeyStatus> ToFreezableKeys(FreezableKeys keys) =>
+        new(
+            [
+                .. keys.All.Select(key => new FreezableKeyStatus(
+                    key.Key,
+                    key.KeyId,
+                    [.. key.Clusters],
+                    key.PolicyDocument,
+                    [.. key.Freezes.Select(ToFreezeStatus)]
+                )),
+            ],
+            null
+        );
+
     [UserMapping]
     private static IReadOnlyList<FreezeStatus>? FreezesOrNull(FreezeReports? freezes) => freezes is null ? null : ToStatus(freezes).Items;
 

@@ -5,7 +5,7 @@ namespace VaultGrid.Client.Grains;
 
 /// <summary>
 /// The rights that come with administering a key: to see it with its accounts, to test its backup, and to have its quorum asked for its
-/// next policy or for a deposit's return. They count only in operations that are open to administrators.
+/// next policy or for a deposit's return, and to stop its payments. They count only in operations that are open to administrators.
 /// </summary>
 internal sealed class AdminGrants(IGrainFactory grains, GrainVaultGrid grid, CertificateIdentity admin, CancellationToken cancellation)
 {

@@ -51,6 +51,7 @@ namespace VaultGrid.Client.Json;
 [JsonSerializable(typeof(RequestRejection))]
 [JsonSerializable(typeof(FreezeSubmission))]
 [JsonSerializable(typeof(KeyFreezes))]
+[JsonSerializable(typeof(Page<FreezableKeyStatus>))]
 [JsonSerializable(typeof(SignedComparison))]
 [JsonSerializable(typeof(ApprovedSubmission))]
 [JsonSerializable(typeof(RequestStatus))]

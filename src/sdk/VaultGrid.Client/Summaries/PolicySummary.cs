@@ -29,7 +29,9 @@ public static class PolicySummary
         lines.Add(new SummaryLine("at paths", policy.Paths.IsEmpty ? "none" : string.Join(", ", policy.Paths)));
         lines.AddRange(policy.Permissions.Select(permission => new SummaryLine(RoleOf(permission), permission.ToString())));
         lines.AddRange(
-            policy.Lifts.Since(FreezeLifts.None).Select(mark => new SummaryLine("lifts", $"freezes of {mark.Subject} up to round {mark.Round}"))
+            policy
+                .Lifts.Since(FreezeLifts.None)
+                .Select(mark => new SummaryLine("lifts", $"freezes of {mark.Subject} up to round {mark.Round}"))
         );
         if (policy.Refresh is { } refresh)
             lines.Add(new SummaryLine("refreshed every", refresh.ToString("c", CultureInfo.InvariantCulture)));

@@ -98,6 +98,12 @@ public sealed record ReplacementOrder
     /// own call.
     /// </summary>
     public bool? ByQuorum { get; init; }
+
+    /// <summary>
+    /// In cancelling a payment, with no other member: the wallet never sends it again, and orders cancellations until one is signed. In
+    /// Bitcoin that stops its whole batch. The key's administrators may ask for this.
+    /// </summary>
+    public bool? Stop { get; init; }
 }
 
 /// <summary>A signature that the caller brings.</summary>

@@ -112,6 +112,11 @@ public sealed record PaymentStatus
     /// <summary>True where it is <c>dropped</c> because an administrator rejected it; <see cref="Detail"/> says who and why.</summary>
     public bool? Rejected { get; init; }
 
+    /// <summary>
+    /// Who has stopped it. If it is signed, it is paid all the same where somebody else sends it before its cancellation.
+    /// </summary>
+    public string? StoppedBy { get; init; }
+
     /// <summary>Its screening, where the rules ask for one. A payment that was refused is <c>dropped</c>.</summary>
     public ScreeningSummary? Screening { get; init; }
 

@@ -1,5 +1,6 @@
 using VaultGrid.Grains.Authorities;
 using VaultGrid.Grains.Clusters.Synchronisation;
+using VaultGrid.Grains.Freezes;
 using VaultGrid.Grains.Screenings;
 
 namespace VaultGrid.Grains.Wallets;
@@ -19,5 +20,7 @@ internal sealed record AccountServices(
 /// <summary>The database tables that an account uses.</summary>
 internal sealed record AccountStores(IWalletStore Wallet, IDepositStore Deposits, IExternalTransactionStore External);
 
-/// <summary>The silo's views of who approves for a key, which nodes hold it, and what is left of its spending limits.</summary>
-internal sealed record KeyViews(AuthoritiesView Authorities, MemberList Members, TotalsPreview Totals);
+/// <summary>
+/// The silo's views of who approves for a key, which nodes hold it, what is left of its spending limits, and its freezes.
+/// </summary>
+internal sealed record KeyViews(AuthoritiesView Authorities, MemberList Members, TotalsPreview Totals, FreezeView Freezes);

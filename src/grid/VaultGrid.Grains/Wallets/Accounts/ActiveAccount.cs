@@ -38,7 +38,7 @@ internal sealed class ActiveAccount
         var nonces = new NonceAllocator(onChain, state, checks, dropper);
         var signing = new PaymentSigning(requests, state, checks, nonces, results, dropper, locks, time);
         var finality = new FinalityCheck(chain, state, time);
-        Sending = new PaymentSending(Ledger, entries, onChain, state, chain.PollInterval, time);
+        Sending = new PaymentSending(Ledger, entries, onChain, state, new FreezeHold(keys.Freezes, state), chain.PollInterval, time);
         Pipeline = new PaymentPipeline(state, signing, Sending);
         Signatures = new CallerSignedTransactions(onChain, state, checks, results, Pipeline);
         Tracker = new PaymentTracker(chain, onChain, state, finality, dropper, Sending, terms);
@@ -46,6 +46,7 @@ internal sealed class ActiveAccount
         // The components that unblock waiting payments: fee bumps, nonce gap fillers, policy changes and screening verdicts.
         var replacements = new FeeReplacementBuilder(chain, onChain, terms, new CoveringCalls(requests, time), time);
         Replacer = new PaymentReplacer(onChain, state, replacements, dropper, Pipeline);
+        Stopper = new PaymentStopper(state, Replacer, time);
         FeeBumper = new FeeBumper(chain, onChain, state, Replacer);
         var fillerWriter = new NonceGapFillerBuilder(chain, onChain, state, terms, held, writer);
         NonceGapFiller = new NonceGapFiller(onChain, state, terms, fillerWriter, nonces, dropper, Pipeline, time);
@@ -65,7 +66,7 @@ internal sealed class ActiveAccount
         var batchWriter = new BatchWriter(grains, keys.Members, chain, onChain, state, terms, held, gapOffers, writer);
         BatchSigning = new BatchSigning(requests, state, batches, checks, signing, Sending, time);
         BatchIntake = new BatchIntake(state, batches, reserved, writer, batchWriter, checks, screening, nonces);
-        Batches = new PayoutBatchCommands(state, batches, BatchIntake, BatchSigning, Policy, Verdicts, Pipeline, Replacer);
+        Batches = new PayoutBatchCommands(state, batches, BatchIntake, BatchSigning, Policy, Verdicts, Pipeline, Replacer, Stopper);
 
         // Recovering payments from the chain and from the ledger.
         var adopted = new ExternalPaymentImporter(chain, state, terms, finder, dropper, time);
@@ -96,6 +97,8 @@ internal sealed class ActiveAccount
     public PaymentTracker Tracker { get; }
 
     public PaymentReplacer Replacer { get; }
+
+    public PaymentStopper Stopper { get; }
 
     public FeeBumper FeeBumper { get; }
 

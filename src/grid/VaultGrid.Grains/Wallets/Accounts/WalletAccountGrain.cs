@@ -45,7 +45,13 @@ internal sealed partial class WalletAccountGrain(
     public Task<Answer<Payment>> ReplaceAsync(ReplacePayment command, CancellationToken cancellationToken)
     {
         trail.OnCall(Name, command.Id);
-        return RunCaughtUpAsync(account => account.Replacer.ReplaceAsync(command, cancellationToken), cancellationToken);
+        return RunCaughtUpAsync(
+            account =>
+                command.Stops
+                    ? account.Stopper.StopAsync(command.Id, command.Caller, cancellationToken)
+                    : account.Replacer.ReplaceAsync(command, cancellationToken),
+            cancellationToken
+        );
     }
 
     public Task<Answer<WalletAccount>> RepairAsync(CancellationToken cancellationToken) =>

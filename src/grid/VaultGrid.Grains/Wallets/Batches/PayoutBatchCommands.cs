@@ -9,7 +9,8 @@ internal sealed class PayoutBatchCommands(
     PolicyWatch policy,
     PaymentScreeningVerdicts verdicts,
     PaymentPipeline pipeline,
-    PaymentReplacer replacer
+    PaymentReplacer replacer,
+    PaymentStopper stopper
 )
 {
     public async Task<Outcome<BatchReport>> GetAsync(string id) =>
@@ -76,7 +77,9 @@ internal sealed class PayoutBatchCommands(
 
         async Task<Refusal?> CancelPayoutAsync(Payment payout)
         {
-            var cancelled = await replacer.ReplaceAsync(payout, command with { Id = payout.Id }, cancellationToken);
+            var cancelled = command.Stops
+                ? await stopper.StopAsync(payout.Id, command.Caller, cancellationToken)
+                : await replacer.ReplaceAsync(payout, command with { Id = payout.Id }, cancellationToken);
             return cancelled.Refusal?.ForPayout(payout.Id);
         }
     }

@@ -26,12 +26,17 @@ internal static class StandstillText
         if (reason?.Kind == ReasonKind.Frozen && blocker.Pending() is { } replacement && blocker.IsUnderOwnCall(replacement))
             return "whose replacement a freeze holds up: have the quorum lift the freeze, or if only the client is frozen, "
                 + $"run 'vaultgrid wallet {(replacement.Cancels ? "cancel" : "speed-up")} {payment} --by-quorum'";
+        if (reason?.Kind == ReasonKind.Frozen && blocker.Versions is [.., { RequestId: null, Hash: not null }])
+            return $"which a freeze keeps from being sent: have the quorum lift the freeze, or run 'vaultgrid wallet stop {payment}'";
         if (reason?.Kind == ReasonKind.Frozen)
             return "which a freeze holds up: have the quorum lift the freeze";
         if (reason?.Kind == ReasonKind.InsufficientFunds)
             return $"which the balance can't cover: send {blocker.Coin.Symbol} to {account.Address}";
         if (reason?.Kind == ReasonKind.ApprovalsMissing)
             return $"which waits for approvals: approve or reject request {blocker.AwaitedRequest()}";
+
+        if (blocker.IsStopped())
+            return $"which was stopped: 'vaultgrid wallet status {payment}' says what its cancellation needs";
 
         // Its signer may have broadcast it, and a backend refunds a cancelled payment.
         if (blocker.NeedsCaller())

@@ -57,7 +57,7 @@ internal sealed partial class PaymentSending
             }
 
             var answer = await BroadcastAsync(payment);
-            if (answer.Verdict == SendVerdict.Unknown)
+            if (answer.Verdict == SendVerdict.Unknown && !ReferenceEquals(answer, NotOffered))
                 silence = answer;
             if (answer.IsAccepted)
                 accepted.Add(TransactionHashOf(payment));

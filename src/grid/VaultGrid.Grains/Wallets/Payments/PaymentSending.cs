@@ -5,12 +5,14 @@ namespace VaultGrid.Grains.Wallets;
 /// <summary>
 /// Broadcasts an account's signed transactions, by nonce or else oldest first. A transaction is sent only once the database and the ledger
 /// have it, and is then resent unchanged as often as needed. New transactions never wait for resent ones.
+/// A freeze holds back all that no node has, and a stop all but a cancellation.
 /// </summary>
 internal sealed partial class PaymentSending(
     ILedger ledger,
     PayoutEntries entries,
     IChainAccount onChain,
     AccountState state,
+    FreezeHold hold,
     TimeSpan pollInterval,
     TimeProvider time
 )
@@ -27,6 +29,9 @@ internal sealed partial class PaymentSending(
 
     // The longest that a caller waits for the result of its broadcast, or for a backlog to shrink.
     private static readonly TimeSpan CallerTimeout = TimeSpan.FromSeconds(2);
+
+    // Stands for the answer to a transaction that a freeze has kept back at the last moment. It is not recorded.
+    private static readonly SendAnswer NotOffered = new(SendVerdict.Unknown, "it was not offered");
 
     private readonly Dictionary<string, (long At, int Times)> _tried = [];
     private readonly HashSet<string> _logged = [];
@@ -75,7 +80,9 @@ internal sealed partial class PaymentSending(
     private List<Payment> Sendable()
     {
         var firstUnsigned = onChain.FirstUnsignedNonce();
-        var signed = state.Open.Where(payment => payment.CanBeSent() && !(payment.Nonce > firstUnsigned) && !IsCancelledInFreeze(payment));
+        var signed = state.Open.Where(payment =>
+            payment.CanBeSent() && !(payment.Nonce > firstUnsigned) && !IsCancelledInFreeze(payment) && !payment.IsStopped()
+        );
         return [.. signed.OrderBy(payment => payment.Nonce).ThenBy(payment => payment.Number)];
     }
 
@@ -90,14 +97,19 @@ internal sealed partial class PaymentSending(
     {
         try
         {
-            while (Unsent() is [_, ..] unsent)
+            while (Unsent() is [_, ..] waiting)
             {
+                var isHeld = await hold.ApplyAsync(waiting);
+                if (Unsent().FindAll(payment => !isHeld(payment)) is not [_, ..] unsent)
+                    return;
                 var isLogged = await AppendToLedgerAsync(unsent);
                 if (!isLogged)
                     return;
 
                 var some = unsent[..BroadcastGroupSize(unsent.Count)];
                 var answers = await BroadcastAsync(some);
+                if (answers.TrueForAll(answer => ReferenceEquals(answer, NotOffered)))
+                    return;
 
                 // After a time-out, the rest of the queue is not tried: each transaction would time out as well.
                 if (answers.Find(answer => answer.Verdict == SendVerdict.Unknown) is { } silence)
@@ -124,14 +136,7 @@ internal sealed partial class PaymentSending(
         var unlogged = unsent.FindAll(payment => !_logged.Contains(TransactionHashOf(payment)));
         if (await AppendToLedgerAsync(unlogged, TransactionHashOf) is { } refusal)
         {
-            // Nothing would restore the sentence of a replacement that waits for its signature.
-            await state.ChangeAsync([
-                .. unlogged
-                    .Where(payment => payment.Pending() is null)
-                    .Select(payment =>
-                        (payment, payment with { Detail = $"it is not sent yet: {refusal.Detail}", Reason = refusal.WaitReason() })
-                    ),
-            ]);
+            await state.ChangeAsync([.. unlogged.Select(payment => (payment, payment.Unsent(refusal)))]);
             return false;
         }
 
@@ -175,8 +180,12 @@ internal sealed partial class PaymentSending(
         return answers;
     }
 
+    // The ledger and slow nodes take their time, so freezes and stops are looked at again before each transaction.
     private async Task<SendAnswer> BroadcastAsync(Payment payment)
     {
+        var isHeld = await hold.ApplyAsync([payment]);
+        if (isHeld(payment) || (!payment.LastSigned()!.Cancels && (await state.GetAsync(payment.Id)).StoppedBy is not null))
+            return NotOffered;
         var begun = time.GetTimestamp();
         var answer = await onChain.SendAsync(payment.LastSigned()!, CancellationToken.None);
         if (answer.IsAccepted && time.GetElapsedTime(begun) is var taken && !(_lowestLatency < taken))
@@ -186,6 +195,7 @@ internal sealed partial class PaymentSending(
 
     private async Task RecordBroadcastResultsAsync(List<(Payment Payment, SendAnswer Answer)> offered)
     {
+        offered.RemoveAll(one => ReferenceEquals(one.Answer, NotOffered));
         await state.ChangeAsync([.. offered.Select(one => (one.Payment.Id, ChangeOf(one.Payment.LastSigned()!, one.Answer)))]);
         foreach (var (payment, answer) in offered)
         {

@@ -107,6 +107,24 @@ internal static class PaymentDecisions
         return payment with { State = PaymentState.AwaitsNode, Detail = why, Reason = reason, BlockedBy = blockage };
     }
 
+    /// <summary>
+    /// It is signed, and kept from the nodes. Nothing would restore the sentence of a replacement that waits for its signature.
+    /// </summary>
+    public static Payment Unsent(this Payment payment, Refusal why)
+    {
+        var detail = $"it is not sent yet: {why.Detail}";
+        return payment.Phase() is PaymentPhase.AwaitsNode && payment.Detail != detail
+            ? payment with
+            {
+                Detail = detail,
+                Reason = why.WaitReason(),
+            }
+            : payment;
+    }
+
+    /// <summary>True where somebody has stopped it, and no cancellation is signed yet.</summary>
+    public static bool IsStopped(this Payment payment) => payment.StoppedBy is not null && payment.LastSigned() is not { Cancels: true };
+
     /// <summary>A person ends a payment of which nobody can tell whether it was paid.</summary>
     public static Payment GivenUp(this Payment payment, string why) =>
         payment.State == PaymentState.Unknown ? payment.Dropped(why, freesId: false, isAbandoned: true) : payment;
@@ -263,6 +281,7 @@ internal static class PaymentDecisions
             FreesId = carrier.FreesId,
             Screening = carrier.Screening,
             IsRejected = carrier.IsRejected,
+            StoppedBy = carrier.StoppedBy,
             IsAbandoned = carrier.IsAbandoned,
             Changed = carrier.Changed,
         };

@@ -1,7 +1,6 @@
 using System.Text.Json.Nodes;
 using VaultGrid.Ceremony.Approvals;
 using VaultGrid.Cli.Approvals;
-using VaultGrid.Cli.Approvers;
 using VaultGrid.Client;
 using VaultGrid.Model.Json;
 
@@ -21,7 +20,10 @@ internal sealed class KeyFreezeCommand()
 {
     private readonly Option<string> _reason = Inputs.Required("--reason TEXT", "Why, for the other administrators and the audit log");
     private readonly Option<string?> _client = Inputs.Optional("--client NAME", "Freeze only this client's permits");
-    private readonly Option<ulong?> _round = Inputs.Optional<ulong?>("--round N", "With --signature: the round that was signed, in Unix seconds");
+    private readonly Option<ulong?> _round = Inputs.Optional<ulong?>(
+        "--round N",
+        "With --signature: the round that was signed, in Unix seconds"
+    );
     private readonly AdminKeyOptions _admin = new();
 
     protected override async Task<Report> RunAsync(Invocation run)
@@ -30,25 +32,19 @@ internal sealed class KeyFreezeCommand()
 
         // Before the lookup, which goes on after a failure: a token counts wrong PINs.
         _ = run.Identity;
-        var key = await KeyToFreeze.FindAsync(run, sitting.Certificate, VerifyAsync, claimed => IsNamed(run, claimed));
-        var draft = KeyFreeze.Draft(key.Key, key.Policy, PlainText.Tidy(run.Get(_reason)), run.Get(_client)).OrEnd();
-        var freeze = run.IsGiven(_admin.Signature)
-            ? TakeIn(run, draft with { Mark = draft.Mark with { Round = run.Get(_round) ?? draft.Mark.Round } })
-            : Approver.Freeze(key.Date(run, draft), sitting.Signer, sitting.Key).OrEnd();
-        return ReportOf(key, freeze, await KeyFreezing.SendAsync(run, key, freeze));
+        var (key, receipts) = await KeyFreezing.FreezeAsync(run, Key.Reference(run), sitting.Certificate, VerifyAsync, Sign);
+        return ReportOf(key, run.Get(_client), receipts);
 
         async Task<NamedKey> VerifyAsync() => await KeyFreezing.FindAsync(run, await Key.LocateWithPolicyAsync(run, "freeze"));
-    }
 
-    private bool IsNamed(Invocation run, ClaimedKey key) =>
-        Key.Reference(run) switch
+        KeyFreeze Sign(KeyToFreeze found)
         {
-            KeyReference.Shared shared => shared.Hash == key.Key,
-            KeyReference.Named named => named.Name == key.Name
-                && (named.Cluster is not { } cluster || key.Clusters.Contains(cluster))
-                && run.Verifier?.CheckName(named, key.Key, null).Refusal is null,
-            _ => false,
-        };
+            var draft = KeyFreeze.Draft(found.Key, found.Policy, PlainText.Tidy(run.Get(_reason)), run.Get(_client)).OrEnd();
+            return run.IsGiven(_admin.Signature)
+                ? TakeIn(run, draft with { Mark = draft.Mark with { Round = run.Get(_round) ?? draft.Mark.Round } })
+                : Approver.Freeze(found.Date(run, draft, run.Now), sitting.Signer, sitting.Key).OrEnd();
+        }
+    }
 
     private KeyFreeze TakeIn(Invocation run, KeyFreeze draft)
     {
@@ -56,9 +52,9 @@ internal sealed class KeyFreezeCommand()
         return draft with { Certificate = certificate.Der, Signature = signature };
     }
 
-    private static Report ReportOf(KeyToFreeze key, KeyFreeze freeze, FreezeReceipts receipts)
+    private static Report ReportOf(KeyToFreeze key, string? client, FreezeReceipts receipts)
     {
-        var (name, client) = (key.Policy.KeyId, freeze.Mark.Client);
+        var name = key.Policy.KeyId;
         var json = new JsonObject
         {
             ["key"] = key.Key.ToString(),

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using VaultGrid.Client;
+using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Cli.Keys;
 
@@ -11,7 +12,46 @@ internal static class KeyFreezing
     public static Task<NamedKey> FindAsync(Invocation run, LocatedKey key) =>
         key.Shared is { } shared ? NamedKey.VerifyAsync(run, shared) : NamedKey.FindAsync(run, key.Cluster, key.Name);
 
-    public static async Task<FreezeReceipts> SendAsync(Invocation run, KeyToFreeze key, KeyFreeze freeze)
+    /// <summary>
+    /// Signs and sends on the grid's word, so that the silo stops before any holder is waited for. The key is verified meanwhile.
+    /// </summary>
+    public static async Task<(KeyToFreeze Key, FreezeReceipts Receipts)> FreezeAsync(
+        Invocation run,
+        KeyReference? reference,
+        RoleCertificate signer,
+        Func<Task<NamedKey>> verify,
+        Func<KeyToFreeze, KeyFreeze> sign
+    )
+    {
+        if (await KeyToFreeze.ClaimedAsync(run, reference, signer) is not { } claimed)
+            return await SignAndSendAsync(KeyToFreeze.Of(await verify()));
+
+        var freeze = sign(claimed);
+        var sent = run.Sites.AnyAsync(() => BringAsync(run, claimed, freeze));
+        try
+        {
+            var key = await claimed.VerifyAsync(run, verify);
+            return key.Key == claimed.Key ? (key, await SendAsync(run, key, freeze, new([sent]))) : await SignAndSendAsync(key);
+        }
+        finally
+        {
+            await ((Task)sent).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+
+        async Task<(KeyToFreeze, FreezeReceipts)> SignAndSendAsync(KeyToFreeze key) =>
+            (key, await SendAsync(run, key, sign(key), sent: []));
+    }
+
+    private static Task<KeyFreezes> BringAsync(Invocation run, KeyToFreeze key, KeyFreeze freeze) =>
+        run.Grid.FreezeKeyAsync(key.Clusters[0], key.Key, FreezeSubmission.Of(freeze), run.Cancellation).OrEnd();
+
+    // A call that is under way stands for the first site's.
+    private static async Task<FreezeReceipts> SendAsync(
+        Invocation run,
+        KeyToFreeze key,
+        KeyFreeze freeze,
+        ConcurrentQueue<Task<KeyFreezes>> sent
+    )
     {
         _ = FreezeCheck.Under(key.Policy, freeze).OrEnd();
 
@@ -21,7 +61,12 @@ internal static class KeyFreezing
         {
             return await run.Sites.AnyAsync(async () =>
             {
-                var receipts = await SendToOneAsync(run, key, freeze);
+                var receipts = await ConfirmAsync(
+                    run,
+                    key,
+                    freeze,
+                    await (sent.TryDequeue(out var first) ? first : BringAsync(run, key, freeze))
+                );
                 if (receipts.StopsSigning)
                     return receipts;
                 tooFew.Enqueue(receipts);
@@ -34,9 +79,8 @@ internal static class KeyFreezing
         }
     }
 
-    private static async Task<FreezeReceipts> SendToOneAsync(Invocation run, KeyToFreeze key, KeyFreeze freeze)
+    private static async Task<FreezeReceipts> ConfirmAsync(Invocation run, KeyToFreeze key, KeyFreeze freeze, KeyFreezes told)
     {
-        var told = await run.Grid.FreezeKeyAsync(key.Clusters[0], key.Key, FreezeSubmission.Of(freeze), run.Cancellation).OrEnd();
         if (key.IsHearsay)
             return new FreezeReceipts([], [], OthersAreTooFew: false);
         if (run.VerifierOrWarn() is { } verifier)

@@ -1,4 +1,4 @@
-using VaultGrid.Cli.Approvers;
+using VaultGrid.Client;
 using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Cli.Keys;
@@ -12,43 +12,76 @@ internal sealed record KeyToFreeze(Hash256 Key, KeyPolicy Policy, IReadOnlyList<
     /// <summary>True where no member states its policy. Name and round may be false, so nothing is pinned or said to hold.</summary>
     public bool IsHearsay { get; private init; }
 
-    /// <summary>A draft in a round that no earlier lift names.</summary>
-    public KeyFreeze Date(Invocation run, KeyFreeze draft) => draft.Dated(Policy, run.Now, KnownFreezes.Pinned(run).All);
+    private IEnumerable<KeyFreeze> Standing { get; init; } = [];
 
-    /// <summary>The verified key, or else the only one that is meant among those that the grid lists for the signer.</summary>
-    public static async Task<KeyToFreeze> FindAsync(
-        Invocation run,
-        RoleCertificate signer,
-        Func<Task<NamedKey>> verify,
-        Predicate<ClaimedKey> isMeant
-    )
+    public static KeyToFreeze Of(NamedKey key) =>
+        new(key.Key, key.Policy, [.. (key.Clusters?.All ?? []).Prepend(key.Cluster).Distinct()])
+        {
+            Holders = [.. key.Shared?.Certified.Version.Holders.Select(holder => holder.Node) ?? []],
+        };
+
+    /// <summary>
+    /// The signer's only key that the grid knows by this reference, without a word of its holders; null where there is none.
+    /// </summary>
+    public static async Task<KeyToFreeze?> ClaimedAsync(Invocation run, KeyReference? reference, RoleCertificate signer)
     {
+        var text = reference switch
+        {
+            KeyReference.Shared shared => shared.Hash.ToString(),
+            KeyReference.Named named => named.Name.ToString(),
+            _ => null,
+        };
         try
         {
-            var key = await verify();
-            return new KeyToFreeze(key.Key, key.Policy, [.. (key.Clusters?.All ?? []).Prepend(key.Cluster).Distinct()])
-            {
-                Holders = [.. key.Shared?.Certified.Version.Holders.Select(holder => holder.Node) ?? []],
-            };
+            var told = text is null
+                ? null
+                : await run.Sites.AnyAsync(() => run.Grid.FindFreezableKeysAsync(text, run.Cancellation).OrEnd());
+            var meant = (told?.Items ?? []).Where(key => IsMeant(run, reference!, key)).Select(OfHearsay);
+            return meant.Where(key => key.Policy.Lists(PolicyAdmin.Of(signer))).ToList() is [var only] ? only : null;
         }
         catch (CommandEndedException failure) when (failure.Exit != ExitCode.Usage)
         {
-            var own = await run.Sites.AnyAsync(() => AdministeredKeys.ClaimedAsync(run, policy => policy.Lists(PolicyAdmin.Of(signer))));
-            if (own.FindAll(isMeant) is not [var claimed])
-                throw;
-            run.Screen.Progress($"warning: {failure.Message}; going on with the key {claimed.Key}");
-            return await OfAsync(run, claimed);
+            return null;
         }
     }
 
-    private static async Task<KeyToFreeze> OfAsync(Invocation run, ClaimedKey claimed)
+    /// <summary>The key that <paramref name="verify"/> finds, or else this one as far as a member states its policy.</summary>
+    public async Task<KeyToFreeze> VerifyAsync(Invocation run, Func<Task<NamedKey>> verify)
     {
-        var key = new KeyToFreeze(claimed.Key, KeyPolicy.Parse(claimed.PolicyDocument.Span).OrEnd(), claimed.Clusters);
-        if (key.Policy.KeyId != claimed.Name)
-            throw CommandEndedException.Unverified($"the grid answered for another key than '{claimed.Name}'");
-        if (run.Verifier is not { } verifier)
-            return key;
-        var stated = await verifier.VerifyPolicyAsync(key.Key, key.Clusters, key.Policy, run.Cancellation);
-        return key with { IsHearsay = stated.Refusal is not null };
+        try
+        {
+            return Of(await verify());
+        }
+        catch (CommandEndedException failure) when (failure.Exit != ExitCode.Usage)
+        {
+            run.Screen.Progress($"warning: {failure.Message}; going on with the key {Key}");
+            var isHearsay =
+                run.Verifier is { } verifier
+                && (await verifier.VerifyPolicyAsync(Key, Clusters, Policy, run.Cancellation)).Refusal is not null;
+            return this with { IsHearsay = isHearsay };
+        }
+    }
+
+    /// <summary>A draft in a round that no earlier lift names.</summary>
+    public KeyFreeze Date(Invocation run, KeyFreeze draft, DateTimeOffset now) =>
+        draft.Dated(Policy, now, Standing.Concat(KnownFreezes.Pinned(run).All));
+
+    private static bool IsMeant(Invocation run, KeyReference reference, FreezableKeyStatus key) =>
+        reference is KeyReference.Named named
+            ? named.Name == key.KeyId
+                && (named.Cluster is not { } cluster || key.Clusters.Contains(cluster))
+                && run.Verifier?.CheckName(named, key.Key, null).Refusal is null
+            : reference == new KeyReference.Shared(key.Key);
+
+    private static KeyToFreeze OfHearsay(FreezableKeyStatus key)
+    {
+        var policy = KeyPolicy.Parse(key.PolicyDocument.Span).OrEnd();
+        return policy.KeyId == key.KeyId && key.Clusters is not []
+            ? new(key.Key, policy, key.Clusters)
+            {
+                IsHearsay = true,
+                Standing = [.. key.Freezes.Select(freeze => freeze.ToFreeze(key.Key))],
+            }
+            : throw CommandEndedException.Unverified($"the grid answered for another key than '{key.KeyId}'");
     }
 }

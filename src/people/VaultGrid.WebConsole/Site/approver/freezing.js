@@ -30,13 +30,13 @@ function confirmFreeze(key, refresh) {
   const scope = key.clients.length > 0 && field('What stops', h('select', { name: 'client' }, ['', ...key.clients].map(option)));
   openDialog(
     `Freeze ${key.name}?`,
-    h('p', {}, 'Your signature is enough, and it takes the quorum to lift it. Deposits go on, and waiting payments wait.'),
+    h('p', {}, 'Your signature is enough. It takes the quorum to lift it, and no earlier lift counts. Deposits go on, and waiting payments wait.'),
     form({ label: 'Sign freeze', kind: 'danger' }, send, scope, reasonField()),
   );
 }
 
 // Offered also where the grid calls the key frozen: only receipts prove that.
-export const freezeButton = (key, refresh) => button('Freeze', () => confirmFreeze(key, refresh), { class: 'refusing' });
+export const freezeButton = (key, refresh, label = 'Freeze') => button(label, () => confirmFreeze(key, refresh), { class: 'refusing' });
 
 export function freezeCard(key, freeze) {
   const lift = () => propose('Lift the freeze', `${keyPath(key)}/lift`, { client: freeze.client });

@@ -19,6 +19,7 @@ import { table } from '../ui/table.js';
 import { count, said, sentence } from '../ui/text.js';
 
 const EVERY_MS = 15_000;
+const PATIENCE_MS = 1000;
 const HELD = ['refused', 'waiting', 'frozen'];
 
 async function list() {
@@ -33,12 +34,11 @@ async function list() {
   ];
 }
 
+const blindly = (key, label) => freezeButton({ key, name: 'this key', clients: [] }, () => {}, label);
+
 // A freeze must not wait for holders that are down.
 const unverified = (key, problem) => [
-  spread(
-    heading('This key can’t be verified now', 'You can still freeze it.'),
-    freezeButton({ key, name: 'this key', clients: [] }, () => {}),
-  ),
+  spread(heading('This key can’t be verified now', 'You can still freeze it.'), blindly(key)),
   hash(key),
   failure(problem),
 ];
@@ -60,7 +60,7 @@ const quorumCard = ({ quorum, approvers, quorumProblem }) =>
     quorumProblem && notice('warn', hearsay(sentence(quorumProblem))),
   );
 
-async function one({ args: [named], caller, live }) {
+async function verified({ args: [named], caller, live }) {
   const key = await orProblem(get(keyPath({ key: named })));
   if (key.problem) return unverified(named, key.problem);
   const askHeld = async () => (await Promise.all(HELD.map(state => askDeposits(key, state)))).flat();
@@ -87,6 +87,13 @@ async function one({ args: [named], caller, live }) {
     fold('The whole policy', summary(key.summary)),
     legend('This program has verified or decoded the others.'),
   ];
+}
+
+// Nor for holders that hang.
+async function one(visit) {
+  const page = verified(visit);
+  const soon = await Promise.race([page, new Promise(resolve => setTimeout(resolve, PATIENCE_MS))]);
+  return soon ?? later(page, spread(heading('Verifying this key…', 'You need not wait to freeze it.'), blindly(visit.args[0], 'Freeze now')));
 }
 
 export default visit => (visit.args.length > 0 ? one(visit) : list());

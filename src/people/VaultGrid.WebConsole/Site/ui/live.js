@@ -63,8 +63,8 @@ export async function live(left, ask, draw, everyMs = 5000) {
 }
 
 /** Holds the place of something slow, such as what a chain's nodes have to say, so that the rest of the page doesn't wait. */
-export function later(content) {
-  const place = h('div', { class: 'stack', 'aria-busy': 'true' }, empty('Loading…'));
+export function later(content, meanwhile = empty('Loading…')) {
+  const place = h('div', { class: 'stack', 'aria-busy': 'true' }, meanwhile);
   content.catch(failure).then(arrived => {
     fill(place, arrived).ariaBusy = null;
   });

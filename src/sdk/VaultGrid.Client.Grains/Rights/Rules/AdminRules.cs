@@ -32,6 +32,13 @@ internal sealed class AdminRules(GrainVaultGrid grid, CertificateIdentity admin,
     {
         if (!operation.IsOpenToAdmins)
             return Refused();
+        if (ReferenceEquals(operation, FreezeOperations.FindFreezableKeys) && arguments is string named)
+            return (await OwnKeysAsync(named).ConfigureAwait(false)).Then<TAnswer>(keys => (TAnswer)(object)keys);
+        if (
+            arguments is ValueTuple<ClusterId, Hash256, FreezeSubmission>(_, var frozen, _)
+            && FreezeRules.IsFound(await OwnKeysAsync(frozen.ToString()).ConfigureAwait(false))
+        )
+            return await operation.Call(grid, arguments, cancellation).ConfigureAwait(false);
         if (!WithoutGrants.Contains(operation) || arguments is RequestQuery { Awaits: null })
             return await byGrants().ConfigureAwait(false);
         if (ReferenceEquals(operation, ExpiryOperations.GetCertificate) && arguments is Hash256 key)
@@ -90,6 +97,8 @@ internal sealed class AdminRules(GrainVaultGrid grid, CertificateIdentity admin,
             ? new Refusal(RefusalCode.CallerRefused, $"the grid knows no certificate of {admin.Uri} with this key")
             : answer;
     }
+
+    private Task<Outcome<Page<FreezableKeyStatus>>> OwnKeysAsync(string key) => FreezeRules.FindAsync(grid, key, admin, cancellation);
 
     private Task<Outcome<RequestStatus>> FindAsync(RequestId id) => grid.GetRequestForAdminAsync(id, admin.Uri, cancellation);
 

@@ -5,7 +5,7 @@ using static VaultGrid.Client.Operations.Route;
 
 namespace VaultGrid.Client.Operations;
 
-/// <summary><c>/v1/clusters/{cluster}/freezes</c></summary>
+/// <summary><c>/v1/clusters/{cluster}/freezes</c> and <c>/v1/freezable-keys</c></summary>
 internal static class FreezeOperations
 {
     public static readonly OperationGroup Group = new("freezes");
@@ -15,7 +15,7 @@ internal static class FreezeOperations
     {
         Summary = "Freezes a key, or one client's permits for it, on the signature of one of its administrators.",
         Route = IdempotentPost("/clusters/{cluster}/freezes/{key}", Ids.Cluster.And(Ids.KeyHash, Body<FreezeSubmission>())),
-        Needs = call => new OnKey(Right.See, call.Cluster, call.Key),
+        Needs = _ => new SeeAnything("this key").AndRule(),
         Call = (grid, call, cancel) => grid.FreezeKeyAsync(call.Cluster, call.Key, call.Body, cancel),
         IsOpenToAdmins = true,
     };
@@ -26,6 +26,15 @@ internal static class FreezeOperations
         Route = Get("/clusters/{cluster}/freezes/{key}", Ids.Cluster.And(Ids.KeyHash)),
         Needs = call => new OnKey(Right.See, call.Cluster, call.Key),
         Call = (grid, call, cancel) => grid.GetFreezesAsync(call.Cluster, call.Key, cancel),
+        IsOpenToAdmins = true,
+    };
+
+    public static readonly Operation<string, Page<FreezableKeyStatus>> FindFreezableKeys = new(Group)
+    {
+        Summary = "The keys of a name, or the key of a hash, with what it takes to freeze them. No holder is waited for.",
+        Route = Get("/freezable-keys/{key}", Ids.Own("key")),
+        Needs = _ => new SeeAnything("any cluster").AndRule(),
+        Call = (grid, key, cancel) => grid.FindFreezableKeysAsync(key, cancel),
         IsOpenToAdmins = true,
     };
 }

@@ -195,9 +195,10 @@ internal static class WalletOperations
             "/wallet/accounts/{account}/payments/{payment}/cancel",
             Ids.Account.And(Ids.Payment, Body<ReplacementOrder>())
         ),
-        Needs = call => new OnAccount(Pay, call.Account),
+        Needs = call => new OnAccount(Pay, call.Account).AndRule(),
         PaymentStep = PaymentStep.End,
         Call = (grid, call, cancel) => grid.Wallet.CancelAsync(call.Account, call.Payment, call.Body, cancel),
+        IsOpenToAdmins = true,
     };
 
     public static readonly Operation<RequestId, PaymentStatus> FindPayment = new(Group)

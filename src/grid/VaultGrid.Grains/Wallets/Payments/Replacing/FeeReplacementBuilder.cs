@@ -21,7 +21,7 @@ internal sealed class FeeReplacementBuilder(
     )
     {
         var (last, now) = (payment.LastSigned()!, time.GetUtcNow());
-        var cancels = command.Cancels || last.Cancels;
+        var cancels = command.Cancels || last.Cancels || payment.StoppedBy is not null;
         if (payment.Versions.Count(version => version.Hash is not null && version.Cancels == cancels) >= WalletLimits.Versions)
             return new Refusal(RefusalCode.WalletLimit, $"a payment is sped up at most {WalletLimits.Versions - 1} times");
         if (!FeeCeilings.Parse(chain, command.FeeCeiling, last.FeeCeiling).Is(out var ceiling, out var refusal))
