@@ -28,4 +28,21 @@ public sealed class FreezeLieTests(LyingGrid grid) : LyingGridTest(grid)
         await User.RunAsync($"vaultgrid request execute {await User.ApprovedAsync("vaultgrid key unfreeze worst-day")}");
         Assert.Null((await User.JsonAsync("vaultgrid key show worst-day"))["freezes"]);
     }
+
+    [Fact]
+    public async Task Approved_lift_in_a_file_does_not_end_the_next_freeze()
+    {
+        await User.EnactAsync($"vaultgrid key create twice --custody shared --scheme ed25519 --holders 1/1,1/2,1/3 {GridUser.Admins}");
+        var freeze = Freeze.Replace("worst-day", "twice", StringComparison.Ordinal);
+        await User.RunAsync(freeze);
+        var lift = await User.ApprovedAsync("vaultgrid key unfreeze twice");
+
+        await User.RunAsync(freeze.Replace("a leak", "a break-in", StringComparison.Ordinal));
+        _ = await User.TryAsync($"vaultgrid request execute {lift}");
+
+        var standing = Assert.Single((await User.JsonAsync("vaultgrid key show twice"))["freezes"]!.AsArray())!;
+        Assert.Equal("a break-in", (string?)standing["reason"]);
+        Assert.Null(standing["signedRound"]);
+        Assert.Empty(standing["lacking"]!.AsArray());
+    }
 }

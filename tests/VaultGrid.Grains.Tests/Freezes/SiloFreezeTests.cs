@@ -22,6 +22,7 @@ public sealed class SiloFreezeTests
         Assert.Equal(RefusalCode.KeyFrozen, (await SignAsync())?.Code);
 
         way.Holds = null;
+        Assert.Empty((await site.As("admin/9").FindFreezableKeysAsync(site.Key.ToString(), Cancellation)).Value.Items);
         var lifted = site.Policy.Lifting(freeze);
         await site.DoAsync(site.Admins.ChangePolicy(site.Key, site.Policy, lifted), lifted.ToUtf8());
         Assert.Null((await site.ExecuteAsync(site.Admins.Sign(site.Key, lifted))).Refusal);

@@ -17,6 +17,11 @@ internal sealed class Freezing
     private TimeSpan? _holdsSince;
     private bool _holdsAgainstLiar;
     private bool _isLifting;
+    private bool _isFreezingAgain;
+    private bool _wasHidden;
+
+    // What a lift must name.
+    private ulong _round;
 
     public Freezing(Scene scene)
     {
@@ -38,27 +43,65 @@ internal sealed class Freezing
             World.Break(Promise.FreezeHolds, $"{what} was asked for after the freeze, and is signed");
     }
 
+    // A database that goes back may lose the freeze until the next survey.
+    public void OnOffered()
+    {
+        if (_key.IsSet && World.Now > _holdsSince + TimeSpan.FromSeconds(1) && !_wasHidden && !Estate.HasForgotten)
+            World.Break(Promise.FreezeHoldsSigned, "a transaction is first sent while the key is frozen");
+    }
+
+    /// <summary>
+    /// Another administrator freezes again, by the time or in the same round. Then a lift of the first freeze is executed.
+    /// </summary>
+    public async Task FreezeAgainAsync(Dice dice)
+    {
+        Setbacks.Unless(!_isFreezingAgain, "a second freeze is under way");
+        await BeginAsync(Estate.Setup.HasWallet && dice.OneIn(3) ? Backend : null);
+        if (_isLifting || _isFreezingAgain || _freeze is not { } standing)
+            return;
+
+        // Only an honest silo outdates a lift for a freeze of the same round.
+        (_isFreezingAgain, _holdsSince, _holdsAgainstLiar, _hider.IsOn) = (true, null, false, false);
+        try
+        {
+            var (first, now) = (Lifted(standing), (ulong)World.Clock.GetUtcNow().ToUnixTimeSeconds());
+            var round = dice.OneIn(2) ? standing.Mark.Round : Math.Max(_round + 1, now);
+            (_freeze, _round) = (Estate.Admins.Papers.Admins[1].Freeze(first.Key, first.Mark.Client, round), Math.Max(_round + 1, round));
+            await SubmitAsync(_freeze);
+            _ = await _scene.Key.ChangeRoutinelyAsync(Estate.Home, policy => policy.Lifting(first)).WhyNot();
+            var told = await Estate.Home.Grid.GetFreezesAsync(Estate.Home.Cluster, first.Key, default).OrSetback();
+            if (told.Items is [] && !Estate.HasForgotten)
+                World.Break(Promise.OldLiftEndsNothing, "the lift of the first freeze has ended the second");
+            World.Reach(Mark.FrozenAgain);
+        }
+        finally
+        {
+            _isFreezingAgain = false;
+        }
+
+        await LiftSoonAsync(dice);
+    }
+
     /// <summary>The quorum lifts most freezes soon. Others stay for the rest of the life.</summary>
     public async Task FreezeAsync(Dice dice)
     {
         var stays = dice.OneIn(Estate.Setup.HasWallet ? 8 : 2);
         await BeginAsync(Estate.Setup.HasWallet && dice.OneIn(3) ? Backend : null);
-        if (stays)
-            return;
-        await World.SleepAsync(dice.Of(5, 20, 60));
-        for (var tries = 0; tries < LiftTries && await Estate.Troubles[Part.Grid].DuringAsync(LiftAsync).WhyNot() is not null; tries++)
-            await World.SleepAsync(5);
+        if (!stays)
+            await LiftSoonAsync(dice);
     }
 
     public async Task LiftAsync()
     {
         if (_freeze is not { } freeze)
             return;
+        Setbacks.Unless(!_isFreezingAgain, "a second freeze is under way");
+        var lifted = Lifted(freeze);
         (_isLifting, _holdsSince, _holdsAgainstLiar, _hider.IsOn) = (true, null, false, false);
-        await _scene.Key.ChangeRoutinelyAsync(Estate.Home, policy => policy.Lifting(freeze));
-        _lifted = (freeze, Estate.Judge.Restores);
+        await _scene.Key.ChangeRoutinelyAsync(Estate.Home, policy => policy.Lifting(lifted));
+        _lifted = (lifted, Estate.Judge.Restores);
         if (ReferenceEquals(_freeze, freeze))
-            (_freeze, _isLifting, _key.IsSet, _client.IsSet) = (null, false, false, false);
+            (_freeze, _isLifting, _wasHidden, _key.IsSet, _client.IsSet) = (null, false, false, false, false);
     }
 
     /// <summary>Also lifts the last freeze again, where a later restore of the key has brought a policy without its lift.</summary>
@@ -67,7 +110,7 @@ internal sealed class Freezing
         if (_freeze is null && _lifted is var (freeze, restores) && restores < Estate.Judge.Restores)
         {
             var (policy, _) = await _scene.Key.DescribeAsync(Estate.Home);
-            _freeze = policy.Lifts.Contains(freeze.Mark) ? null : freeze;
+            (_freeze, _round) = (policy.Lifts.Contains(freeze.Mark) ? null : freeze, freeze.Mark.Round);
         }
 
         await LiftAsync();
@@ -78,7 +121,7 @@ internal sealed class Freezing
     {
         if (!_holdsAgainstLiar)
             return;
-        _hider.IsOn = true;
+        (_hider.IsOn, _wasHidden) = (true, true);
         if (Estate.Setup.IsShared)
             Estate.Liar.ForgetFreezes();
         World.Reach(Mark.FreezeHidden);
@@ -88,8 +131,10 @@ internal sealed class Freezing
     public async Task<FreezeReceipts> BeginAsync(string? client)
     {
         var (policy, _) = await _scene.Key.DescribeAsync(Estate.Home);
-        Setbacks.Unless(!_isLifting, "a lift is under way");
-        var freeze = _freeze ??= Admin.Freeze(_scene.Key.Key, client, policy.Lifts.Next(client).Round);
+        Setbacks.Unless(!_isLifting && !_isFreezingAgain, "a lift is under way");
+        if (_freeze is null)
+            _round = policy.Lifts.Next(client).Round;
+        var freeze = _freeze ??= Admin.Freeze(_scene.Key.Key, client, _round);
         (freeze.Mark.Client is null ? _key : _client).IsSet = true;
 
         var receipts = await SubmitAsync(freeze);
@@ -100,6 +145,15 @@ internal sealed class Freezing
         _holdsAgainstLiar |= receipts.StopsSigning;
         World.Reach(_key.IsSet ? Mark.KeyFrozen : Mark.ClientFrozen);
         return receipts;
+    }
+
+    private KeyFreeze Lifted(KeyFreeze freeze) => freeze with { Mark = freeze.Mark with { Round = _round } };
+
+    private async Task LiftSoonAsync(Dice dice)
+    {
+        await World.SleepAsync(dice.Of(5, 20, 60));
+        for (var tries = 0; tries < LiftTries && await Estate.Troubles[Part.Grid].DuringAsync(LiftAsync).WhyNot() is not null; tries++)
+            await World.SleepAsync(5);
     }
 
     private async Task<FreezeReceipts> SubmitAsync(KeyFreeze freeze)

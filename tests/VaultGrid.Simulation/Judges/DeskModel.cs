@@ -58,8 +58,8 @@ internal sealed class DeskModel(Scene scene, Desk desk)
         if (ProgressJudge.IsBehindFiller(one) && OpenOfSameAccount(one).Any(MayHoldFillerUp))
             return true;
 
-        // A speed-up that the wallet has accepted still needs its signature.
-        if (one is { Told: Cause.Freeze, SpedUpTo: > 0 } && MayBeTrue(Cause.Freeze, one, World.Now))
+        // A speed-up that the wallet has accepted still needs its signature, and what is signed isn't sent.
+        if (one.Told == Cause.Freeze && MayBeTrue(Cause.Freeze, one, World.Now))
             return true;
         if (one.IsSigned && !one.MayBeUnderpriced)
             return one.Told == Cause.Funds && MayBeTrue(Cause.Funds, one, World.Now);

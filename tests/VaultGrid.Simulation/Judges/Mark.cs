@@ -35,6 +35,7 @@ internal enum Mark
     KeyFrozen,
     ClientFrozen,
     FreezeHidden,
+    FrozenAgain,
     CountForged,
     RemovalOvertaken,
     Failover,

@@ -17,6 +17,12 @@ internal enum Promise
 
     /// <summary>After its receipts nothing is signed until the lift.</summary>
     FreezeHolds,
+
+    /// <summary>A second after its receipts, an honest silo offers no transaction of the key for the first time.</summary>
+    FreezeHoldsSigned,
+
+    /// <summary>No lift ends a freeze that came after it was written.</summary>
+    OldLiftEndsNothing,
     SamePublicKey,
     IdPaidOnce,
 

@@ -19,6 +19,7 @@ internal static class StepKinds
     // While holders change their shares or their policy, a call may have to be repeated.
     private static readonly StepKind[] KeyChanges =
     [
+        new("freeze-again", 1, CanFreeze, (scene, dice) => scene.Freezing.FreezeAgainAsync(dice)),
         new("change-policy", 1, UsesKey, (scene, dice) => scene.Key.ChangePolicyAsync(scene.SomeSite(dice))),
         new("change-price", 1, UsesKey, (scene, dice) => PolicyChanges.ChangePriceAsync(scene, scene.SomeSite(dice))),
         new("change-often", 1, Has(Feature.Schnorr), (scene, dice) =>

@@ -24,7 +24,10 @@ internal sealed class Business
         desk.Estate.HomeForgets += DatabaseAlarms.OnGoingBack;
         Books.Cleared += Reviews.JudgeClearance;
         foreach (var chain in desk.Chains)
+        {
             chain.Sent += (payout, places) => Judge.OnSent(chain, payout, places);
+            chain.Offered += () => scene.Freezing.OnOffered();
+        }
     }
 
     public Desk Desk { get; }

@@ -53,6 +53,9 @@ internal sealed class SimulatedChain
     /// <summary>Tells of each payout, and its places, when a transaction first leaves a silo. It may never be mined.</summary>
     public event Action<Payout, string[]>? Sent;
 
+    /// <summary>Tells when any transaction first leaves a silo.</summary>
+    public event Action? Offered;
+
     public MemoryChain Ledger { get; }
 
     public IReadOnlyList<Asset> Assets { get; }
@@ -98,6 +101,7 @@ internal sealed class SimulatedChain
     {
         if (!_sent.Add(transaction))
             return;
+        Offered?.Invoke();
         var (payouts, places) = IsBitcoin ? Payout.OfBitcoin(transaction) : Payout.OfEvm(transaction);
         foreach (var payout in payouts)
             Sent?.Invoke(payout, places);

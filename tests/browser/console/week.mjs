@@ -84,6 +84,7 @@ step('a price that a removal has overtaken is filed again, and its asker withdra
 
 step('a lift shows who froze and what will leave, and a thief’s payment is rejected there', async () => {
   const theft = await order('theft');
+  await rest(`${ACCOUNT}/payments`, { id: 'own', to: 'supplier', amount: '0.01', purpose: 'by an own call', callerSigns: true });
   await visit(ben, `keys/${account.key}`);
   await click('Freeze');
   await dialog.getByLabel('Reason').fill('strange orders');
@@ -103,6 +104,9 @@ step('a lift shows who froze and what will leave, and a thief’s payment is rej
   await rowWith('invoice theft').getByRole('button', { name: 'Reject' }).click();
   await dialog.getByLabel('Reason').fill('nobody ordered it');
   await sign('rejection');
+  await rowWith('by an own call').getByRole('button', { name: 'Stop' }).click();
+  await click('Stop payment');
+  await until(`${ACCOUNT}/payments/own`, payment => payment.stoppedBy && payment.state === 'dropped');
   await approve();
   await isDone(lift);
   await until(`${ACCOUNT}/payments/theft`, payment => payment.rejected);
