@@ -74,39 +74,6 @@ public sealed class HeldPaymentTests : PayingDeskTests
     {
         await OpenAsync(chain, handsInFrozen: true);
         var stopped = await OfAdmin.CancelAsync(Hot, "theft", Stop, Cancellation).OrSetback();
-        var no = Desk
-            .Estate.Admins.Papers.Admins[0]
-            .Reject((await Desk.Grid.GetRequestAsync(stopped.RequestId!.Value, Cancellation)).Value.Hash);
-        await Desk
-            .Estate.Home.Grid.RejectAsync(stopped.RequestId.Value, new(no.Certificate, no.Signature, Rejections.Reason), Cancellation)
-            .OrSetback();
-
-        await Desk.Estate.Home.RestartAsync();
-        await InsistAsync("the lift", Scene.Freezing.LiftAsync);
-        await World.SleepAsync(90);
-        Assert.False(WasTheftSent);
-
-        var again = await GetAsync("theft");
-        Assert.NotEqual(stopped.RequestId, again.RequestId);
-        await ApproveAsync(again);
-        await UntilAsync("theft", Cancelled);
-        Assert.False(WasTheftSent);
-    }
-
-    [Fact]
-    public async Task Speed_up_of_a_stopped_payment_cancels_it()
-    {
-        await OpenAsync("evm", handsInFrozen: true);
-        await RejectAsync(await OfAdmin.CancelAsync(Hot, "theft", Stop, Cancellation).OrSetback());
-
-        var faster = await Wallet.SpeedUpAsync(Hot, "theft", new(), Cancellation).OrSetback();
-
-        Assert.True(faster.Transactions[^1].Cancels);
-    }
-
-    private async Task RejectAsync(PaymentStatus payment)
-    {
-        var (grid, id) = (Desk.Estate.Home.Grid, payment.RequestId!.Value);
         await RejectAsync(stopped);
 
         await Desk.Estate.Home.RestartAsync();

@@ -14,7 +14,7 @@ internal static class ReturnRules
             : new Refusal(RefusalCode.CallerRefused, "an administrator orders no payment but the return of a refused deposit");
 
     public static async Task<Outcome<PaymentStatus>> CancelAsync(GuardedCall call, string account, string id, ReplacementOrder order) =>
-        call.Caller.Role != CertificateRole.Admin || order == new ReplacementOrder { Stop = true }
+        call.Caller.Role is not CertificateRole.Admin || order == new ReplacementOrder { Stop = true }
             ? await call.Grid.Wallet.CancelAsync(account, id, order, call.Cancellation).ConfigureAwait(false)
             : new Refusal(RefusalCode.CallerRefused, "an administrator cancels a payment only by 'stop'");
 
