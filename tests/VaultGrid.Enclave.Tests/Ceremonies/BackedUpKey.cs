@@ -14,6 +14,9 @@ internal sealed record BackedUpKey(
     /// <summary>Who approves a restore; null for the grid's administrators.</summary>
     public Func<Request, PerformCall>? Approve { get; init; }
 
+    /// <summary>What a restore's document has beside the evidence.</summary>
+    public PolicyVoucher? Voucher { get; init; }
+
     public Hash256 Key => Certified.Version.Key;
 
     public KeyPolicy Policy => KeyPolicy.Parse(Evidence.Policy.Span).Value;
@@ -74,7 +77,7 @@ internal sealed record BackedUpKey(
 
         return approved with
         {
-            Document = new SharedRestoreDocument(Evidence, dealt).ToBytes(),
+            Document = new SharedRestoreDocument(Evidence, dealt) { Voucher = Voucher }.ToBytes(),
         };
     }
 

@@ -94,6 +94,14 @@ public sealed class SharedFormatTests
         Assert.Equal(bytes, SharedRestoreDocument.Parse(bytes).Value.ToBytes());
         Assert.NotNull(SharedRestoreDocument.Parse([.. bytes, 0]).Refusal);
 
+        var vouched = new SharedRestoreDocument(evidence, [share]) { Voucher = new(Version, H(2), [B(13), default]) }.ToBytes();
+        var version = Version.ToBytes();
+        byte[] unvouched = [.. "VaultGrid/v2/shared-restore\0"u8, .. bytes["VaultGrid/v1/shared-restore\0"u8.Length..]];
+        byte[] ofVersion = [0, 0, (byte)(version.Length >> 8), (byte)version.Length, .. version];
+        Assert.Equal([.. unvouched, .. ofVersion, .. H(2).AsSpan(), 0, 0, 0, 2, 0, 0, 0, 1, 13, 0, 0, 0, 0], vouched);
+        Assert.Equal(vouched, SharedRestoreDocument.Parse(vouched).Value.ToBytes());
+        Assert.NotNull(SharedRestoreDocument.Parse(unvouched).Refusal);
+
         static byte[] B(byte value) => [value];
     }
 

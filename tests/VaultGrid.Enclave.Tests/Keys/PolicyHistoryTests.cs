@@ -206,7 +206,7 @@ public sealed class PolicyHistoryTests : IAsyncLifetime
         var key = Joiner.Inside.Key(_key);
         Assert.True(key.Policies.HasGaps);
         Assert.Equal(_policy.Hash(), key.Policies.CurrentHash);
-        Assert.True(PolicyLine.LeadsOn(key.Evidence, first, new()));
+        Assert.True(PolicyLine.MayLeadOn(key.Evidence, first, new()));
         await Joiner.RefusesAsync(RefusalCode.ApprovalInvalid, ByPhone(_grid.Grid.Sign(_key, _policy), null));
 
         var (people, now) = (_grid.Grid, _grid.Time.GetUtcNow());

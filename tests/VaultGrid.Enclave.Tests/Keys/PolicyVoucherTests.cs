@@ -4,7 +4,7 @@ using VaultGrid.Protocols;
 
 namespace VaultGrid.Enclave.Tests;
 
-/// <summary>Handovers that a shared key's evidence has dropped are crossed on the proofs of f + 1 holders, and on nothing less.</summary>
+/// <summary>Changes that a shared key's evidence has dropped are crossed on the proofs of f + 1 holders, and on nothing less.</summary>
 [Long]
 public sealed class PolicyVoucherTests(HolderSite site) : IClassFixture<HolderSite>
 {
@@ -29,7 +29,7 @@ public sealed class PolicyVoucherTests(HolderSite site) : IClassFixture<HolderSi
         Assert.All(sizes, size => Assert.InRange(size, 1, Kept));
         Assert.InRange(sizes[^1], sizes[^2] * 0.98, sizes[^2] * 1.02);
         var voucher = await VoucherAsync(key);
-        await site.Away.RefusesAsync(RefusalCode.StateStale, Learning(key, Newest(evidence), null), "another quorum");
+        await site.Away.RefusesAsync(RefusalCode.StateStale, Learning(key, Newest(evidence), null), "only a voucher");
         await site.Away.AskAsync(Learning(key, evidence, voucher));
 
         // The new holder takes the key up again from its journal, and then from its store.
@@ -160,7 +160,10 @@ public sealed class PolicyVoucherTests(HolderSite site) : IClassFixture<HolderSi
         await site.Outsider.RefusesAsync(RefusalCode.KeyUnknown, call);
         await site.Away.RefusesAsync(RefusalCode.StateConflict, call, "no share");
         await site.Holder.RefusesAsync(RefusalCode.StateConflict, call with { Version = HolderSite.Unknown }, "another version or policy");
-        await site.Holder.AskAsync(call);
+        var voucher = await VoucherAsync(key);
+        await site.Holder.AskAsync(call with { Gathered = voucher });
+        var spoiled = voucher with { Proofs = [voucher.Proofs[0], voucher.Proofs[0]] };
+        await site.Holder.RefusesAsync(RefusalCode.SessionMismatch, call with { Gathered = spoiled }, "1 holders vouch");
         await HandOverAsync(key, 1);
         await site.Holder.RefusesAsync(RefusalCode.StateConflict, call, "another version or policy");
     }

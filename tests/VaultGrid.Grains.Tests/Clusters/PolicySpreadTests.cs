@@ -180,6 +180,46 @@ public sealed class PolicySpreadTests
         });
     }
 
+    [Theory, InlineData(3), InlineData(4)]
+    public async Task Holder_that_was_away_follows_step_by_step_where_too_few_have_vouched(int holders)
+    {
+        await using var site = await VaultSite.StartClustersAsync(1, holders, _calls.Attach, NoChecks, VaultSite.WithoutWitnesses);
+        _calls.Garbles = (node, kind) => kind == EnclaveCallKind.Vouch && node == Two;
+        _calls.Refuses = (node, kind) => kind == EnclaveCallKind.Vouch && node.Index > 2 ? RefusalCode.StateConflict : null;
+        var (key, policy, away) = await MissChangesAsync(site, holders);
+
+        await site.Enclave("1/2").KillAsync();
+        await site.Enclave($"{away}").StartAsync();
+
+        await VaultSite.UntilAsync("the holder has the policy", async () =>
+        {
+            await site.Grains.GetGrain<ISharedKeyGrain>(key.ToString()).TendAsync(Cancellation);
+            return await NumberAsync(site, away, key) == policy.Number;
+        });
+    }
+
+    [Theory, InlineData(3), InlineData(4)]
+    public async Task Synchronisation_brings_a_holder_across_a_gap_with_the_voucher(int holders)
+    {
+        var noTending = ("VaultGrid:Grains:SharedKeys:TendEvery", "00:30:00");
+        await using var site = await VaultSite.StartClustersAsync(
+            1,
+            holders,
+            _calls.Attach,
+            NoChecks,
+            noTending,
+            VaultSite.WithoutWitnesses
+        );
+        var (key, policy, away) = await MissChangesAsync(site, holders);
+        await site.Enclave($"{away}").StartAsync();
+
+        var synchronised = await site.Grid.SynchroniseAsync(VaultSite.Cluster, Cancellation);
+
+        Assert.Null(synchronised.Refusal);
+        Assert.All(synchronised.Value.Nodes, node => Assert.Null(node.Refusal));
+        Assert.Equal(policy.Number, await NumberAsync(site, away, key));
+    }
+
     [Fact, Slow]
     public async Task Shared_key_whose_handovers_were_dropped_reaches_returning_and_new_holders()
     {
@@ -285,6 +325,17 @@ public sealed class PolicySpreadTests
         var site = await VaultSite.StartClustersAsync(1, 2, _calls.Attach, [NoChecks, .. settings]);
         await site.MakeKeyAsync();
         return site;
+    }
+
+    // The last holder misses more changes than an enclave keeps.
+    private static async Task<(Hash256 Key, KeyPolicy Policy, NodeId Away)> MissChangesAsync(VaultSite site, int holders)
+    {
+        var (request, policy) = site.GenerateShared("shared", KeyKind.Taproot);
+        var key = (await site.DoAsync(request, policy.ToUtf8())).Key!.Value;
+        await site.Enclave($"1/{holders}").KillAsync();
+        for (var i = 0; i < 5; i++)
+            await ChangeAsync(site, key, policy, policy = policy.NextWithBook(SigningAlgorithm.BitcoinTransaction));
+        return (key, policy, NodeId.Parse($"1/{holders}"));
     }
 
     private static Task<RequestStatus> ChangeAsync(VaultSite site, Hash256 key, KeyPolicy from, KeyPolicy to) =>

@@ -18,6 +18,9 @@ internal sealed class WatchedCalls
     /// <summary>Changes what a node says of itself.</summary>
     public Func<NodeId, EnclaveStatus, EnclaveStatus>? Misreports { get; set; }
 
+    /// <summary>True for answers whose last byte is changed.</summary>
+    public Func<NodeId, EnclaveCallKind, bool>? Garbles { get; set; }
+
     public void Attach(IServiceCollection services) => services.WrapEnclaves(inner => new Attachments(this, inner));
 
     private sealed class Attachments(WatchedCalls owner, IEnclaveAttachments inner) : IEnclaveAttachments
@@ -41,6 +44,8 @@ internal sealed class WatchedCalls
             owner.Passed.Enqueue((node, kind, body.Length + (answer.Is(out var said, out _) ? said.Length : 0)));
             if (kind == EnclaveCallKind.Status && owner.Misreports is { } change && answer.Refusal is null)
                 return Wire.Write(change(node, Wire.Read(said, EnclaveStatus.Read)).Write);
+            if (answer.Refusal is null && owner.Garbles?.Invoke(node, kind) is true)
+                return new ReadOnlyMemory<byte>([.. said.Span[..^1], (byte)(said.Span[^1] ^ 1)]);
             return answer;
         }
     }

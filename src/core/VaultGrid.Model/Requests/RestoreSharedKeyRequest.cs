@@ -27,6 +27,7 @@ public sealed record RestoreSharedKeyRequest : Request
         Freezes = FreezeSet.Take(reader);
         Content = reader.Hash("content");
         Witness = reader.Has("witness") ? reader.Hash("witness") : null;
+        Unproven = reader.Has("unproven") ? reader.Hash("unproven") : null;
         Holders = RequestMembers.Holders(reader);
         Devices = NamedDevices.Read(reader, reader.Failed ? 0 : Holders.Nodes.Length);
         Dealers = reader.All<NodeId>("dealers", NodeId.TryParse, HolderSet.Limit);
@@ -61,6 +62,12 @@ public sealed record RestoreSharedKeyRequest : Request
     /// </summary>
     public Hash256? Witness { get; init; }
 
+    /// <summary>
+    /// <see cref="KeyPolicy"/> once more, if the approvers stand for it although changes are missing on the way there, and no voucher
+    /// covers them; otherwise null.
+    /// </summary>
+    public Hash256? Unproven { get; init; }
+
     /// <summary>The new holders and f.</summary>
     public required HolderSet Holders { get; init; }
 
@@ -94,6 +101,7 @@ public sealed record RestoreSharedKeyRequest : Request
         base.Equals(other)
         && (Key, KeyId, KeyPolicy, Backup, Content).Equals((other.Key, other.KeyId, other.KeyPolicy, other.Backup, other.Content))
         && (Holders, Devices, ShareVersion, Witness).Equals((other.Holders, other.Devices, other.ShareVersion, other.Witness))
+        && Unproven == other.Unproven
         && Dealers.SequenceEqual(other.Dealers);
 
     /// <inheritdoc/>
@@ -115,5 +123,7 @@ public sealed record RestoreSharedKeyRequest : Request
             .Add("shareVersion", (ulong)ShareVersion);
         if (Witness is { } witness)
             writer.Add("witness", witness);
+        if (Unproven is { } unproven)
+            writer.Add("unproven", unproven);
     }
 }

@@ -32,6 +32,10 @@ public static class ShareProof
             && read.Holds(Binding(key, statement), holder, share);
     }
 
+    /// <summary>How many of some proofs hold; they stand in the order of the shares.</summary>
+    public static int Count(SharedKey key, Hash256 statement, IEnumerable<ReadOnlyMemory<byte>> proofs) =>
+        proofs.Where((proof, place) => Holds(key, new PartyIndex(place + 1), statement, proof.Span)).Count();
+
     private static Hash256 Binding(SharedKey key, Hash256 statement) =>
         Tagged.Hash("share-proof", new WireWriter().Bytes(key.ToBytes()).Hash(statement).Written);
 }

@@ -5,10 +5,9 @@ namespace VaultGrid.Enclave.Contracts;
 /// <summary>Selects the policy changes that a key's evidence keeps, so that its size does not grow with their number.</summary>
 /// <remarks>
 /// Kept are the newest changes, and each <em>handover</em> (of administrators, their own passkeys or their quorum) with the change before
-/// it. Between two handovers the same quorum approves every policy, so a verifier can skip the changes that were left out.
-/// Every gap is followed by two consecutive changes: the first shows under which policy the second was approved.
-/// The oldest handovers are dropped too. Only those who have the key can vouch for what follows them: the sender of a copy, or f + 1
-/// holders of a shared key (<see cref="PolicyVoucher"/>).
+/// it. Every gap is followed by two consecutive changes: the first shows under which policy the second was approved.
+/// Only those who have the key can vouch for what follows a gap: the sender of a copy, or f + 1 holders of a shared key
+/// (<see cref="PolicyVoucher"/>). A node that has a copy already skips changes only between two handovers. The oldest are dropped too.
 /// </remarks>
 public static class PolicyHistory
 {
@@ -69,22 +68,19 @@ public static class PolicyHistory
         return kept;
     }
 
-    /// <summary>The evidence after one more change. Its policies are read, and nothing else is verified.</summary>
-    public static Outcome<KeyEvidence> Append(KeyEvidence evidence, ApprovedRecord change)
+    /// <summary>
+    /// The evidence with only the changes that <see cref="Select"/> keeps; the same where that is all of them, or its policies make no
+    /// history. Nothing is verified.
+    /// </summary>
+    public static KeyEvidence Trim(KeyEvidence evidence)
     {
         ArgumentNullException.ThrowIfNull(evidence);
-        List<ApprovedRecord> changes = [.. evidence.Changes, change];
-        var policies = new List<KeyPolicy>();
-        foreach (var document in changes.Select(record => record.Document).Prepend(evidence.FirstPolicy))
-        {
-            if (!KeyPolicy.Parse(document.Span).Is(out var policy, out var refusal))
-                return refusal;
-            policies.Add(policy);
-        }
-
-        return evidence with
-        {
-            Changes = [.. Select(changes, policies).Select(index => changes[index])],
-        };
+        var changes = evidence.Changes;
+        if (changes.Count < 3 || changes.Sum(SizeOf) <= RecentBytes)
+            return evidence;
+        List<KeyPolicy> policies = [.. evidence.ReadPolicies()];
+        if (policies.Count != changes.Count + 1 || policies[^1].Number != policies[^2].Number + 1)
+            return evidence;
+        return evidence with { Changes = [.. Select(changes, policies).Select(index => changes[index])] };
     }
 }

@@ -15,21 +15,36 @@ public static class PolicyLine
         return evidence.IsWhole() && LeadsOn(evidence, Hash256.Of("policy", evidence.FirstPolicy.Span), certificates);
     }
 
-    /// <summary>True where a policy stands in the evidence, and a quorum of each from there on approved the one that follows.</summary>
+    /// <summary>True where a policy stands in the evidence, and each from there on was approved on top of the one before.</summary>
     /// <param name="evidence">The key's evidence.</param>
     /// <param name="from">The hash of a policy that is known to have been in force.</param>
     /// <param name="certificates">Reads the approvers' certificates.</param>
-    public static bool LeadsOn(KeyEvidence evidence, Hash256 from, CertificateCache certificates)
+    public static bool LeadsOn(KeyEvidence evidence, Hash256 from, CertificateCache certificates) =>
+        Leads(evidence, from, overGaps: false, certificates);
+
+    /// <summary>
+    /// The same, but changes may be left out if the quorum stays. That proves nothing of the last policy: a quorum may have approved it on
+    /// top of one that never was in force. The caller needs a voucher, or the word of approvers.
+    /// </summary>
+    public static bool MayLeadOn(KeyEvidence evidence, Hash256 from, CertificateCache certificates) =>
+        Leads(evidence, from, overGaps: true, certificates);
+
+    private static bool Leads(KeyEvidence evidence, Hash256 from, bool overGaps, CertificateCache certificates)
     {
         ArgumentNullException.ThrowIfNull(evidence);
         List<ReadOnlyMemory<byte>> policies = [evidence.FirstPolicy, .. evidence.Changes.Select(change => change.Document)];
         var start = policies.FindIndex(policy => Hash256.Of("policy", policy.Span) == from);
-        return start >= 0
-            && evidence.Changes.Zip(policies).Skip(start).All(step => IsApproved(step.First, step.Second, evidence.Key, certificates));
+        var steps = evidence.Changes.Zip(policies).Skip(start);
+        return start >= 0 && steps.All(step => IsApproved(step.First, step.Second, evidence.Key, overGaps, certificates));
     }
 
-    // Changes that the history leaves out have kept the quorum.
-    private static bool IsApproved(ApprovedRecord change, ReadOnlyMemory<byte> earlier, Hash256 key, CertificateCache certificates)
+    private static bool IsApproved(
+        ApprovedRecord change,
+        ReadOnlyMemory<byte> earlier,
+        Hash256 key,
+        bool overGaps,
+        CertificateCache certificates
+    )
     {
         if (
             !KeyPolicy.Parse(earlier.Span).Is(out var before, out _)
@@ -38,8 +53,11 @@ public static class PolicyLine
             || document.Request is not ChangePolicyRequest request
             || request.Key != key
             || request.NextPolicy != after.Hash()
-            || after.Number <= before.Number
         )
+            return false;
+
+        var follows = request.Replaces == before.Hash() && after.CheckFollows(before).Refusal is null;
+        if (!follows && !(overGaps && after.Number - 1 > before.Number))
             return false;
 
         var approvers = change

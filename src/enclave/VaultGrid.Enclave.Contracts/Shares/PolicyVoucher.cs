@@ -4,7 +4,7 @@ namespace VaultGrid.Enclave.Contracts;
 
 /// <summary>
 /// Proofs by holders of a shared key, made with their shares, that a policy was in force at each of them. With f + 1 of them an enclave
-/// takes that policy without the handovers that led to it: whoever could forge them has the key already.
+/// takes that policy without the changes that led to it: whoever could forge them has the key already.
 /// </summary>
 /// <param name="Version">The version whose shares made the proofs. It needn't be in force any more.</param>
 /// <param name="Policy">The policy's hash.</param>
@@ -29,12 +29,13 @@ public sealed record PolicyVoucher(KeyVersion Version, Hash256 Policy, IReadOnly
     }
 
     /// <summary>Reads what <see cref="WriteLast"/> wrote. Nothing is verified.</summary>
-    public static PolicyVoucher? ReadLast(ref WireReader reader) =>
-        reader.AtEnd
-            ? null
-            : new PolicyVoucher(
-                KeyVersion.ReadEnclosed(ref reader),
-                reader.Hash(),
-                reader.List(HolderSet.Limit, (ref WireReader from) => from.Memory(ProofLimit))
-            );
+    public static PolicyVoucher? ReadLast(ref WireReader reader) => reader.AtEnd ? null : Read(ref reader);
+
+    /// <summary>The same where there must be one.</summary>
+    public static PolicyVoucher Read(ref WireReader reader) =>
+        new(
+            KeyVersion.ReadEnclosed(ref reader),
+            reader.Hash(),
+            reader.List(HolderSet.Limit, (ref WireReader from) => from.Memory(ProofLimit))
+        );
 }

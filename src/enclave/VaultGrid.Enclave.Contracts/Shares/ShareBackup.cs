@@ -32,6 +32,13 @@ public sealed record ShareBackup(
     /// <summary>The share (32 bytes), AES-256-GCM, with <see cref="BoxHeader()"/> as additional data.</summary>
     public ReadOnlyMemory<byte> SealedShare => Policy is null ? Box : Box[..SealedLength];
 
+    /// <summary>The policy from which a restore sets out. Shares of release 0.3 are bound to none, so there it is the first.</summary>
+    public Hash256 PolicyIn(KeyEvidence evidence)
+    {
+        ArgumentNullException.ThrowIfNull(evidence);
+        return Policy ?? Hash256.Of("policy", evidence.FirstPolicy.Span);
+    }
+
     /// <summary>What the pieces and the key of the box are bound to.</summary>
     public byte[] Header() => Header(Certified.Version, Node, Share);
 

@@ -4,7 +4,7 @@ namespace VaultGrid.Enclave.Contracts;
 
 /// <summary>
 /// A request to restore a shared key, with a document that fits it. Enclaves, silos and approvers all check it here. No CA is asked: the
-/// request names the key, the policy and the backup by their hashes.
+/// request names the key, the policy and the backup by their hashes. A voucher's proofs are left to the enclaves.
 /// </summary>
 public sealed class SharedRestore
 {
@@ -61,10 +61,13 @@ public sealed class SharedRestore
         if (CarriedChange.Of(evidence, backups[0]) is { IsWitnessInBackup: false } carried && !carried.IsWitnessedBy(request.Witness))
             return Unfit($"neither the backup nor the request names the witness of policy {policy.Number}");
 
-        // Shares of release 0.3 are bound to no policy, so every change since the first has to show its approvals.
-        return PolicyLine.LeadsOn(evidence, backups[0].Policy ?? Hash256.Of("policy", evidence.FirstPolicy.Span), certificates)
+        if (!PolicyLine.MayLeadOn(evidence, backups[0].PolicyIn(evidence), certificates))
+            return Unfit("its policy is neither the backup's, nor one that was approved after that");
+
+        var isProven = new VouchedEvidence(evidence, document.Voucher).IsProvenFrom(backups[0], certificates);
+        return isProven || request.Unproven == request.KeyPolicy
             ? new SharedRestore(request, document, backups, policy)
-            : Unfit("its policy is neither the backup's, nor one that was approved after that");
+            : Unfit($"changes are missing on the way to policy {policy.Number}, and no voucher stands for them");
     }
 
     private static bool AreShares(ShareBackup[] backups, RestoreSharedKeyRequest request) =>

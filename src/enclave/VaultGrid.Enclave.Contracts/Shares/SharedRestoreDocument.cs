@@ -7,17 +7,23 @@ namespace VaultGrid.Enclave.Contracts;
 /// <param name="Shares">One for each dealer, in their order.</param>
 public sealed record SharedRestoreDocument(KeyEvidence Evidence, IReadOnlyList<DealtBackup> Shares)
 {
+    /// <summary>Stands for the changes that the evidence leaves out after the backup's policy; null where there are none.</summary>
+    public PolicyVoucher? Voucher { get; init; }
+
     private static ReadOnlySpan<byte> Tag => "VaultGrid/v1/shared-restore\0"u8;
+
+    private static ReadOnlySpan<byte> VouchedTag => "VaultGrid/v2/shared-restore\0"u8;
 
     /// <summary>The bytes for <see cref="OpenCeremonyCall.Document"/>.</summary>
     public byte[] ToBytes()
     {
-        var writer = new WireWriter().Fixed(Tag);
+        var writer = new WireWriter().Fixed(Voucher is null ? Tag : VouchedTag);
         KeyEvidence.Write(writer, Evidence);
-        return writer.List(Shares, DealtBackup.Write).ToArray();
+        PolicyVoucher.WriteLast(writer.List(Shares, DealtBackup.Write), Voucher);
+        return writer.ToArray();
     }
 
-    /// <summary>What the request names: all but the session keys and the pieces, which speak for themselves.</summary>
+    /// <summary>What the request names: all but the session keys, the pieces and the voucher, which speak for themselves.</summary>
     public Hash256 Content()
     {
         var writer = new WireWriter();
@@ -29,8 +35,12 @@ public sealed record SharedRestoreDocument(KeyEvidence Evidence, IReadOnlyList<D
     public static Outcome<SharedRestoreDocument> Parse(ReadOnlySpan<byte> bytes)
     {
         var reader = new WireReader(bytes);
-        reader.Tag(Tag);
-        var document = new SharedRestoreDocument(KeyEvidence.Read(ref reader), reader.List(HolderSet.Limit, DealtBackup.Read));
+        var isVouched = bytes.StartsWith(VouchedTag);
+        reader.Tag(isVouched ? VouchedTag : Tag);
+        var document = new SharedRestoreDocument(KeyEvidence.Read(ref reader), reader.List(HolderSet.Limit, DealtBackup.Read))
+        {
+            Voucher = isVouched ? PolicyVoucher.Read(ref reader) : null,
+        };
         return reader.End("a restore's document", out var refusal) ? document : refusal;
     }
 }

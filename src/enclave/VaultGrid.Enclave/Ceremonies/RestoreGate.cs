@@ -12,10 +12,12 @@ internal sealed class RestoreGate(SettledHistory settled)
         var request = (RestoreSharedKeyRequest)document.Request;
         if (!SharedRestore.Of(request, call.Document.Span).Is(out var restore, out var refusal))
             return refusal;
-        if (!SharedEvidenceCheck.Accepted(restore.Document.Evidence, null).Is(out var history, out refusal))
+        if (!SettledHistory.Linked(restore.Document.Evidence).Is(out var history, out refusal))
             return refusal;
         if (!SharedEvidenceCheck.Public(restore.Version, history.Birth).Is(out var backedUp, out refusal))
             return refusal;
+        if (restore.Document.Voucher is { } voucher && VoucherCheck.Verify(voucher, history.Birth).Refusal is { } unvouched)
+            return unvouched;
 
         var (evidence, birth, policies) = history;
         var opening = new CeremonyOpening(plan, place, birth.Kind, null, birth, evidence, policies, backedUp, document)

@@ -93,7 +93,7 @@ internal sealed class ShareKeeper(EnclaveClock clock, RestoreGate restores, Acti
     /// <summary>The key's policies went on while this enclave was away.</summary>
     /// <param name="key">The hash of the key's birth record.</param>
     /// <param name="changes">The changes that its evidence keeps.</param>
-    /// <param name="voucher">Stands for the handovers that are missing from them, or null.</param>
+    /// <param name="voucher">Stands for the changes that are missing from them, or null.</param>
     /// <param name="check">Verifies them, from the policy in force here on.</param>
     /// <param name="context">The call that brought them.</param>
     public static Outcome<Done> LearnPolicies(

@@ -4,9 +4,9 @@ namespace VaultGrid.Enclave;
 /// Verifies changes of a key's policy that other enclaves carried out, also across the gaps of <see cref="PolicyHistory"/>.
 /// </summary>
 /// <remarks>
-/// Every change needs the approvals of the quorum that is in force here. A gap is crossed only to a policy with that same quorum, and
-/// only together with the change that follows it: its request names that policy, so its approvals are known to be all that it took.
-/// A gap that hides handovers is crossed only on the word of those who have the key.
+/// Every change needs the approvals of the quorum that is in force here. They don't show that the policy which it replaces was ever in
+/// force, so a gap is crossed only on the word of those who have the key: f + 1 holders of a shared key, or one node of any other. That
+/// node must show two consecutive changes with the quorum of the policy in force here.
 /// </remarks>
 internal sealed class PolicyChangeCheck(RecordCheck records)
 {
@@ -107,6 +107,11 @@ internal sealed class PolicyChangeCheck(RecordCheck records)
     {
         var current = policies.Current;
         var later = $"policy {to.Policy.Number} of '{birth.KeyId}'";
+        if (birth.Kind.IsShared())
+            return new Refusal(
+                RefusalCode.StateStale,
+                $"changes are missing between number {current.Number} and {later}, and only a voucher of its holders stands for them"
+            );
         if (!PolicyHistory.HaveSameQuorum(to.Policy, current))
             return new Refusal(
                 RefusalCode.StateStale,

@@ -6,6 +6,10 @@ namespace VaultGrid.Enclave;
 /// </summary>
 internal sealed class SettledHistory(CertificateCache certificates)
 {
+    /// <summary>The history of an approved restore, without the changes before its last gap.</summary>
+    public static Outcome<SharedHistory> Linked(KeyEvidence settled) =>
+        PolicyChain.Of(settled).Then(_ => SharedEvidenceCheck.Accepted(settled with { Changes = SinceLastGap(settled.Changes) }, null));
+
     /// <summary>The evidence up to a voucher's policy; null where the voucher doesn't count, or the evidence doesn't lead there.</summary>
     public KeyEvidence? Vouched(KeyEvidence evidence, PolicyVoucher voucher, BirthRecord birth) =>
         VoucherCheck.Verify(voucher, birth).Refusal is null ? UpTo(evidence, birth.Hash(), voucher.Policy) : null;
@@ -31,12 +35,21 @@ internal sealed class SettledHistory(CertificateCache certificates)
     /// <summary>A known key's own history, led on to the settled policy; null unless its own quorum approved the way there.</summary>
     public SharedHistory? Continue(VaultKey key, KeyEvidence settled)
     {
-        var (own, evidence) = (key.Policies, key.Evidence.WithLater(settled.Changes));
+        var (own, evidence) = (key.Policies, key.Evidence.WithLater(SinceLastGap(settled.Changes)));
         return
             evidence.PolicyHash == settled.PolicyHash
-            && PolicyLine.LeadsOn(evidence, own.CurrentHash, certificates)
+            && PolicyLine.MayLeadOn(key.Evidence.WithLater(settled.Changes), own.CurrentHash, certificates)
             && PolicyChain.Of(evidence).Is(out var policies, out _)
             ? new SharedHistory(evidence, key.Birth, policies.WithDropped(own.Dropped))
             : null;
+    }
+
+    // Each of these is named by the next, and so was in force if the last was. Anybody can make up earlier ones.
+    private static ApprovedRecord[] SinceLastGap(IReadOnlyList<ApprovedRecord> changes)
+    {
+        var first = changes.Count - 1;
+        while (first > 0 && VoucherCheck.Precedes(changes[first - 1], changes[first]))
+            first--;
+        return [.. changes.Skip(first)];
     }
 }

@@ -19,7 +19,7 @@ internal sealed class SharedEvidenceCheck(CertificateGate certificates, RecordCh
     /// </summary>
     /// <param name="evidence">The evidence.</param>
     /// <param name="state">Authorities and administrators.</param>
-    /// <param name="voucher">Stands for the handovers that it has dropped, or null.</param>
+    /// <param name="voucher">Stands for the changes that it has dropped, or null.</param>
     /// <param name="approvedKey">
     /// The key hash in a request that this site approved, or null. It stands for the creation's approvals where those are other sites'.
     /// With a voucher it stands for all up to the vouched policy, which may be of other CAs.
@@ -86,7 +86,7 @@ internal sealed class SharedEvidenceCheck(CertificateGate certificates, RecordCh
     {
         if (Settled.UpTo(evidence, restore.Key, restore.KeyPolicy) is not { } restored)
             return null;
-        return Accepted(restored, null).Then(start => FollowFrom(start, [.. evidence.Changes.Skip(restored.Changes.Count)], state));
+        return SettledHistory.Linked(restored).Then(start => FollowFrom(start, [.. evidence.Changes.Skip(restored.Changes.Count)], state));
     }
 
     /// <summary>

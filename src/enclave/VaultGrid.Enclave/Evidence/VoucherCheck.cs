@@ -25,8 +25,7 @@ internal static class VoucherCheck
     {
         if (!SharedEvidenceCheck.Public(voucher.Version, birth).Is(out var key, out var refusal))
             return refusal;
-        var statement = PolicyVoucher.Statement(voucher.Version.Hash(), voucher.Policy);
-        var valid = voucher.Proofs.Where((proof, place) => ShareProof.Holds(key, new PartyIndex(place + 1), statement, proof.Span)).Count();
+        var valid = ShareProof.Count(key, PolicyVoucher.Statement(voucher.Version.Hash(), voucher.Policy), voucher.Proofs);
         return valid > key.Parameters.Faulty
             ? default(Done)
             : Mismatch(birth, $"{valid} holders vouch for it, and {key.Parameters.Faulty + 1} must");

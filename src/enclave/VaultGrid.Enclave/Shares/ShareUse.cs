@@ -44,6 +44,8 @@ internal sealed class ShareUse(
             return refusal;
         if (call.Version != (key.Material as Share)?.VersionHash || call.Policy != key.Policies.CurrentHash)
             return new Refusal(RefusalCode.StateConflict, $"another version or policy of '{key.Birth.KeyId}' is in force here");
+        if (call.Gathered is { } gathered && VoucherCheck.Verify(gathered, key.Birth).Refusal is { } uncounted)
+            return uncounted;
         if (!key.LeaseShare(out var lease).Is(out _, out refusal))
             return refusal;
         using (lease)

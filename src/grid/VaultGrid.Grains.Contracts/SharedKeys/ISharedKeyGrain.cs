@@ -93,4 +93,8 @@ public interface ISharedKeyGrain : IGrainWithStringKey
     /// </summary>
     [Alias("found-at")]
     Task<bool> FoundAtAsync(NodeId node, CancellationToken cancellationToken);
+
+    /// <summary>Brings a node the policy that more than f holders have in force, with their voucher. True if it takes that.</summary>
+    [Alias("bring-policy")]
+    Task<bool> BringPolicyAsync(NodeId node, CancellationToken cancellationToken);
 }

@@ -136,7 +136,7 @@ public sealed record SharedKeyEvidenceReport(
     [property: Id(3)] ImmutableArray<ReadOnlyMemory<byte>> Replacements
 )
 {
-    /// <summary>The holders' voucher for a recent policy, for new holders; empty while the evidence has all changes.</summary>
+    /// <summary>The holders' voucher for a recent policy, for new holders and restores; empty while the evidence has all changes.</summary>
     [Id(4)]
     public ReadOnlyMemory<byte> Voucher { get; init; }
 }

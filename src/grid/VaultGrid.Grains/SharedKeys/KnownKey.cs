@@ -14,11 +14,16 @@ internal sealed record KnownKey(
     // A restore numbers its version by the Unix time, which no count of refreshes reaches.
     private const uint MinRestoredVersion = 1_000_000_000;
 
+    private bool? _hasDroppedChanges;
+
     /// <summary>True once the key came back from a backup, here or elsewhere. Not every enclave knows its voters and witnesses.</summary>
     public bool WasRestored { get; private init; }
 
     /// <summary>The holders' word for a recent policy; null while the evidence has all changes, unless the key was restored.</summary>
     public PolicyVoucher? Voucher { get; private init; }
+
+    /// <summary>True where the holders' evidence has a gap. The grid's own may still have more changes.</summary>
+    public bool HasDroppedChanges => _hasDroppedChanges ??= !PolicyHistory.Trim(Evidence).IsWhole();
 
     /// <summary>The holders, with the devices that took the place of lost ones.</summary>
     public IReadOnlyList<KeyHolder> Holders { get; private init; } = Certified.Version.Holders;

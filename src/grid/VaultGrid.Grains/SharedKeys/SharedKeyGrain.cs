@@ -65,7 +65,11 @@ internal sealed partial class SharedKeyGrain(
     {
         if (!(await FindAsync(cancellationToken)).Is(out var known, out var refusal))
             return refusal;
-        var (key, census, _) = await SurveyAsync(known, cancellationToken);
+
+        // Whoever asks may keep the evidence for a restore.
+        if (known.HasDroppedChanges && known.Voucher?.Policy != known.PolicyHash)
+            await RenewVoucherAsync(cancellationToken);
+        var (key, census, _) = await SurveyAsync(Known().Value, cancellationToken);
         ImmutableArray<ReadOnlyMemory<byte>> replacements = [.. kept.State.Replacements.Select(command => command.Request)];
         var certified = await RenewedVotes.OfAsync(desk, GrainFactory, key.Certified, cancellationToken);
         return new SharedKeyEvidenceReport(

@@ -9,6 +9,9 @@ namespace VaultGrid.Grains.SharedKeys;
 /// </summary>
 internal static class WitnessedChange
 {
+    // Evidence must fit into a call, beside a version or a backup.
+    private const int MaxBytes = EnclaveLimits.Frame / 2;
+
     /// <summary>What is known, with the record of the change behind it.</summary>
     /// <param name="known">What is known.</param>
     /// <param name="told">What the holder tells.</param>
@@ -24,7 +27,12 @@ internal static class WitnessedChange
         if (told.Changes.LastOrDefault(change => change.Request.Span.SequenceEqual(command.Request.Span)) is not { } record)
             return null;
         var current = known.Changes.Count > 0 ? known.Changes[^1].Document : known.FirstPolicy;
-        return Follows(record, current) && IsOf(record, command, holder) ? PolicyHistory.Append(known, record).Value : null;
+        if (!Follows(record, current) || !IsOf(record, command, holder))
+            return null;
+
+        // Changes are dropped when a voucher stands for them. Until then a holder that was away needs each.
+        var all = known with { Changes = [.. known.Changes, record] };
+        return all.Changes.Sum(PolicyHistory.SizeOf) > MaxBytes ? PolicyHistory.Trim(all) : all;
     }
 
     private static bool Follows(ApprovedRecord record, ReadOnlyMemory<byte> current) =>

@@ -2,6 +2,7 @@ using VaultGrid.Enclave.Contracts;
 using VaultGrid.Grains.Approvals;
 using VaultGrid.Grains.Authorities;
 using VaultGrid.Grains.Enclaves;
+using VaultGrid.Grains.SharedKeys;
 using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Grains.Clusters.Synchronisation;
@@ -177,8 +178,25 @@ internal sealed class ClusterSynchroniser(
         }
 
         foreach (var offers in policies)
-            await OfferAsync(learner.Node, offers, cancellationToken);
+            await OfferPoliciesAsync(learner, offers, cancellationToken);
         return chains.Count + policies.Count > 0;
+    }
+
+    // Records with a gap count for a shared key only beside a voucher, which the key's grain has.
+    private async Task OfferPoliciesAsync(
+        NodeReport learner,
+        IGrouping<Hash256, IReadOnlyList<ApprovedRecord>> offers,
+        CancellationToken cancellationToken
+    )
+    {
+        var before = Of(learner.Node).Refusal;
+        if (await OfferAsync(learner.Node, offers, cancellationToken))
+            return;
+        if (
+            learner.Keys.Any(held => held.Key == offers.Key && KeyDiscovery.IsShared(held))
+            && await grains.GetGrain<ISharedKeyGrain>(offers.Key.ToString()).BringPolicyAsync(learner.Node, cancellationToken)
+        )
+            Of(learner.Node).Refusal = before;
     }
 
     // Until the node takes one: a source that lies or has forked must not hide the others.

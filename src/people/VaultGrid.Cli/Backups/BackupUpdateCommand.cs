@@ -38,7 +38,7 @@ internal sealed class BackupUpdateCommand()
             report.Line($"'{policy.KeyId}' would come back under policy {policy.Number}{(written is null ? "" : $": wrote {written}")}");
             if (!policy.HasQuorumOf(backup.Policy!))
                 run.Screen.Progress($"warning: the administrators or the quorum of '{policy.KeyId}' have changed: make a new backup");
-            else if (backup.Policy!.Number <= policy.LastOfRemovedPasskeys(LaterPolicies.Read(backup).ReadPolicies()))
+            else if (backup.Policy!.Number <= policy.LastOfRemovedPasskeys(LaterPolicies.Read(backup).Evidence.ReadPolicies()))
                 run.Screen.Progress($"warning: removed passkeys made a quorum of '{policy.KeyId}': make a new backup");
         }
 

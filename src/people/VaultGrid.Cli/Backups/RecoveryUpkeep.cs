@@ -33,12 +33,12 @@ internal static class RecoveryUpkeep
         if (told.Refusal?.Code == RefusalCode.KeyUnknown || told.OrEnd().State != "in-use")
             return false;
 
-        // Approvals alone don't show that a change took effect. With pins an enclave states it.
+        // Approvals alone don't show that a change took effect. With pins the holders state it.
         var inForce = (await NamedKey.VerifyAsync(run, told.Value)).Policy.Hash();
-        var evidence = ToldKey.EvidenceOf(await run.Grid.SharedKeys.GetEvidenceAsync(backup.Version.Key, run.Cancellation).OrEnd());
-        var stated = evidence.UpTo(inForce)
+        var shown = await run.Grid.SharedKeys.GetEvidenceAsync(backup.Version.Key, run.Cancellation).OrEnd();
+        var stated = ToldKey.EvidenceOf(shown).UpTo(inForce)
             ?? throw CommandEndedException.Unverified($"the grid's history of '{backup.Policy!.KeyId}' lacks the policy in force");
-        return LaterPolicies.Write(backup, stated);
+        return LaterPolicies.Write(backup, stated, ToldKey.VoucherOf(shown));
     }
 
     private static async Task UpdateAndTellAsync(Invocation run, SharedBackup backup)

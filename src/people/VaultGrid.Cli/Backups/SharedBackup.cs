@@ -30,7 +30,7 @@ internal sealed record SharedBackup(IReadOnlyList<KeptShare> Shares)
     private ShareBackupFile First => Shares[0].File;
 
     /// <summary>The policy under which the key comes back, unless the grid knows a later one.</summary>
-    public KeyPolicy ReadNewestPolicy() => KeyPolicy.Parse(LaterPolicies.Read(this).Policy.Span).OrEnd(Shares[0].Path);
+    public KeyPolicy ReadNewestPolicy() => KeyPolicy.Parse(LaterPolicies.Read(this).Evidence.Policy.Span).OrEnd(Shares[0].Path);
 
     /// <summary>Ends the command unless there are f + 1 shares.</summary>
     public SharedBackup Enough() =>

@@ -4,7 +4,7 @@ using VaultGrid.Model.Wire;
 
 namespace VaultGrid.Cli.Backups;
 
-/// <summary>Reads what the grid tells of a shared key. None of it is verified here.</summary>
+/// <summary>Reads what the grid tells of a shared key. Only the voucher is verified here.</summary>
 internal static class ToldKey
 {
     public static KeyEvidence EvidenceOf(SharedKeyEvidence told)
@@ -12,6 +12,14 @@ internal static class ToldKey
         var reader = new WireReader(told.Evidence.Span);
         var evidence = KeyEvidence.Read(ref reader);
         return reader.End("the key's evidence", out var refusal) ? evidence : throw CommandEndedException.Refused(refusal);
+    }
+
+    /// <summary>Null where the grid tells none that counts.</summary>
+    public static PolicyVoucher? VoucherOf(SharedKeyEvidence told)
+    {
+        var reader = new WireReader(told.Voucher.GetValueOrDefault().Span);
+        var voucher = PolicyVoucher.ReadLast(ref reader);
+        return reader.End("a voucher", out _) && voucher?.Counts(EvidenceOf(told)) is true ? voucher : null;
     }
 
     /// <summary>The requests that gave holders other devices than the version names, the oldest first.</summary>

@@ -18,7 +18,7 @@ internal abstract class GuideCommand : LeafCommand
         if (restoresKeys)
             Omit(_options.Stay);
         else
-            Omit(_options.Witness, _options.Opened);
+            Omit(_options.Witness, _options.Unproven, _options.Opened);
     }
 
     /// <summary>The steps, as far as the folder tells them.</summary>

@@ -39,6 +39,9 @@ internal sealed class GuideOptions : OptionGroup
     public Option<Hash256?> Witness { get; } =
         Inputs.Hash("--witness", "For the operator, if a restore asks for this: the device key that witnessed a later policy");
 
+    public Option<Hash256?> Unproven { get; } =
+        Inputs.Hash("--unproven", "For the operator, if a restore asks for this: the hash of a later policy that nothing proves");
+
     public Option<string[]> Opened { get; } =
         Inputs.Repeated("--opened FILE", "For the operator, if a restore asks for this: an administrator's record of opened shares");
 

@@ -35,7 +35,7 @@ internal sealed class KeyRestoreCommand : KeyVerb
     {
         Offer(ForClusters, [_node]);
         Offer(ForPolicies, [_pieces], needs: ForClusters);
-        Offer([KeyCustody.Shared], [.. _holders.All, _sites.Option, _opened, _witness.Option]);
+        Offer([KeyCustody.Shared], [.. _holders.All, _sites.Option, _opened, _witness.Option, _witness.Unproven]);
         Offer(ForPolicies, [_admins, .. _request.All]);
     }
 

@@ -1,6 +1,7 @@
 using VaultGrid.Cli.Backups;
 using VaultGrid.Cli.Hsm;
 using VaultGrid.Cli.Requests;
+using VaultGrid.Client;
 using VaultGrid.Enclave.Contracts;
 
 namespace VaultGrid.Cli.Keys;
@@ -21,7 +22,9 @@ internal sealed class SharedRestoreWriter(
         var told = await run.Grid.SharedKeys.GetEvidenceAsync(backup.Version.Key, run.Cancellation);
         var known = told.Refusal?.Code == RefusalCode.KeyUnknown ? null : told.OrEnd();
         var newest = known is null ? backup.Version : ToldKey.VersionOf(known);
-        var evidence = Newest(backup, known is null ? null : ToldKey.EvidenceOf(known));
+        var later = Newest(backup, known);
+        var evidence = later.Evidence;
+        var unproven = witness.ReadUnproven(run, later, backup.Shares[0].File.Backup);
         var name = KeyPolicy.Parse(evidence.Policy.Span).OrEnd("the key's policy").KeyId;
 
         var holders = holderOptions.Read(run, HolderSet.Of(newest.Holders.Select(holder => holder.Node), newest.Faulty).OrEnd());
@@ -31,7 +34,7 @@ internal sealed class SharedRestoreWriter(
             [.. holders.Nodes.Select(node => new KeyHolder(node, devices[node]))],
             newest
         );
-        var content = new SharedRestoreDocument(evidence, [.. dealers.Select(dealer => dealer.Share)]);
+        var content = new SharedRestoreDocument(evidence, [.. dealers.Select(dealer => dealer.Share)]) { Voucher = later.Voucher };
         var (cluster, clusters) = HolderOptions.Scope(holders.Clusters);
         var terms = await options.ReadAsync(run);
         var request = new RestoreSharedKeyRequest
@@ -49,6 +52,7 @@ internal sealed class SharedRestoreWriter(
             Backup = backup.Version.Hash(),
             Content = content.Content(),
             Witness = witness.Read(run, evidence, backup.Shares[0].File.Backup),
+            Unproven = unproven,
             Freezes = await KnownFreezes.OfKeyAsync(run, cluster, backup.Version.Key),
             Holders = holders,
             Devices = NamedDevices.Of(holders.Nodes.Select(node => devices[node])),
@@ -72,15 +76,16 @@ internal sealed class SharedRestoreWriter(
     }
 
     // The grid's later changes go behind the backup's own: its history may have dropped the policy that the shares are bound to.
-    private static KeyEvidence Newest(SharedBackup backup, KeyEvidence? known)
+    private static VouchedEvidence Newest(SharedBackup backup, SharedKeyEvidence? known)
     {
-        if (backup.Evidence is null)
-            return known
-                ?? throw CommandEndedException.Usage(
-                    $"{backup.Shares[0].Path} has no creation record, and the grid doesn't know its key",
-                    "take a newer backup, or get the key out with 'vaultgrid key recover' and import it"
-                );
-
-        return LaterPolicies.Read(backup).WithLater(known?.Changes ?? []);
+        var kept = backup.Evidence is null ? null : LaterPolicies.Read(backup);
+        var (told, voucher) = known is null ? default : (ToldKey.EvidenceOf(known), ToldKey.VoucherOf(known));
+        var evidence = kept?.Evidence.WithLater(told?.Changes ?? [])
+            ?? told
+            ?? throw CommandEndedException.Usage(
+                $"{backup.Shares[0].Path} has no creation record, and the grid doesn't know its key",
+                "take a newer backup, or get the key out with 'vaultgrid key recover' and import it"
+            );
+        return VouchedEvidence.Of(evidence, backup.Shares[0].File.Backup, kept?.Voucher, voucher);
     }
 }

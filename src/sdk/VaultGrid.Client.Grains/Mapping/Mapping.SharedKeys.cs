@@ -30,7 +30,11 @@ internal static partial class Mapping
     // The report's other members serve ceremonies.
     [MapperRequiredMapping(RequiredMappingStrategy.Target)]
     [MapProperty(nameof(SharedKeyEvidenceReport.Replacements), nameof(SharedKeyEvidence.Replacements), Use = nameof(RequestsOrNull))]
+    [MapProperty(nameof(SharedKeyEvidenceReport.Voucher), nameof(SharedKeyEvidence.Voucher), Use = nameof(VoucherOrNull))]
     public static partial SharedKeyEvidence ToStatus(SharedKeyEvidenceReport report);
+
+    private static ReadOnlyMemory<byte>? VoucherOrNull(ReadOnlyMemory<byte> voucher) =>
+        voucher.IsEmpty ? default(ReadOnlyMemory<byte>?) : voucher;
 
     // ECDSA signs requests only, and their status has its signature.
     [MapperIgnoreSource(nameof(MessageSignatureReport.Ecdsa))]

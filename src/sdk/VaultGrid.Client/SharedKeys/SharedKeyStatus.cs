@@ -103,4 +103,7 @@ public sealed record SharedKeyEvidence(
     /// Left out where there are none.
     /// </summary>
     public IReadOnlyList<ReadOnlyMemory<byte>>? Replacements { get; init; }
+
+    /// <summary>The holders' proofs for a recent policy, in the enclaves' encoding. Left out where the grid has none.</summary>
+    public ReadOnlyMemory<byte>? Voucher { get; init; }
 }

@@ -140,6 +140,12 @@ public static class RequestSummary
                         "warning",
                         $"only the device key {witness} says that this policy took effect: approve only if you know that it did"
                     );
+                if (restore.Unproven is not null)
+                    Add(
+                        "warning",
+                        "nothing proves this policy, and it may have rules that no quorum approved: "
+                            + "approve only if your own records show that it was in force"
+                    );
                 Add("warning", "these device keys get the shares, and all other holders give theirs up: approve only if you know each");
                 Add("warning", "the totals of the key's rules begin anew: what it has signed lately counts against no limit");
                 break;

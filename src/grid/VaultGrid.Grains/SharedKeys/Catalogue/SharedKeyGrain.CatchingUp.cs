@@ -171,6 +171,7 @@ internal sealed partial class SharedKeyGrain
             await GrainFactory.KeepReplacedPolicyAsync(key.Birth.Hash(), key.PolicyDocument);
         await kept.WriteAsync(state => state.WithEvidence(told.Evidence, first.PolicyNumber), cancellationToken);
         _hasOwnEvidence = desk.Sites.IsLocal(told.Node);
+        await RenewVoucherAsync(cancellationToken);
     }
 
     private async Task LearnChangesAsync(HoldingCensus holdings, KnownKey key, CancellationToken cancellationToken)

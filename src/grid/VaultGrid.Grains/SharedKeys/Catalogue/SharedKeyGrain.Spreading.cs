@@ -45,7 +45,7 @@ internal sealed partial class SharedKeyGrain
         // Its own holders first: their shares may only be sealed, or wait for witnesses. Their voucher then stands for the lost request.
         var call = new LearnVersionCall(voted, evidence, default, []);
         await OfferAsync(call, version.Holders.Select(holder => holder.Node));
-        var voucher = await CollectVoucherAsync(version, evidence.PolicyHash, cancellationToken);
+        var voucher = await CollectVoucherAsync(version, evidence.PolicyHash, null, cancellationToken);
         if (ProofsIn(voucher) <= version.Faulty)
             return;
         await OfferAsync(call with { Voucher = voucher }, key.Nodes);

@@ -42,7 +42,8 @@ internal sealed class SurvivorEvidence(SharedKeyDesk desk, IGrainFactory grains,
 
     private static ulong NumberOf(ToldEvidence told) => KeyPolicy.Parse(told.Evidence.Policy.Span).Value.Number;
 
-    // Null unless the node knows a later policy than the catalogue, and the key's quorums approved the way there.
+    // Null unless the node shows a later policy than the catalogue's, with approvals. Whether they lead there step by step is for the
+    // restore to judge: it begins at the backup's policy, which isn't known here.
     private async Task<ToldEvidence?> AskAsync(NodeId node, KeyEvidence? catalogued, CancellationToken cancellationToken)
     {
         if (!(await desk.AskAsync(grains, node, new DescribeKeyCall(key), cancellationToken)).Is(out var stated, out _))
@@ -50,7 +51,7 @@ internal sealed class SurvivorEvidence(SharedKeyDesk desk, IGrainFactory grains,
         var start = catalogued ?? stated with { Changes = [] };
         var evidence = start.WithLater(stated.Changes);
         var certificates = desk.Authorities.Certificates;
-        var isLater = evidence.PolicyHash != start.PolicyHash && PolicyLine.LeadsOn(evidence, start.PolicyHash, certificates);
+        var isLater = evidence.PolicyHash != start.PolicyHash && PolicyLine.MayLeadOn(evidence, start.PolicyHash, certificates);
         return isLater && evidence.Fits(key, evidence.PolicyHash, certificates) ? new ToldEvidence(node, evidence) : null;
     }
 }

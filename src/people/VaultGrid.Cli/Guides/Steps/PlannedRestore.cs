@@ -64,6 +64,7 @@ internal sealed record PlannedRestore(KeyId Name, Hash256 Key, HolderSet Holders
                     .. Places.SelectMany(place => new[] { "--device", place }),
                     .. (string[])["--admins", FolderPolicy.In(turn.Folder)[^1].Path],
                     .. turn.Run.Get(turn.Options.Witness) is { } witness ? ["--witness", $"{witness}"] : Array.Empty<string>(),
+                    .. turn.Run.Get(turn.Options.Unproven) is { } unproven ? ["--unproven", $"{unproven}"] : Array.Empty<string>(),
                     .. turn.Run.Get(turn.Options.Opened).SelectMany(path => new[] { "--opened", path }),
                 ],
             file =>
