@@ -3,11 +3,12 @@ using VaultGrid.Client;
 
 namespace VaultGrid.Enclave.Tests;
 
-/// <summary>What a client is shown of <see cref="SiteGrid"/>'s enclaves: records, statements and one key's evidence.</summary>
+/// <summary>What a client is shown of a grid's enclaves: records, statements and one key's evidence.</summary>
 /// <remarks>Not sealed: <see cref="DispatchProxy"/> derives from it.</remarks>
 public class ShownSites : DispatchProxy
 {
     private SiteGrid _sites = null!;
+    private SharedGrid _enclaves = null!;
     private ShownSites _grid = null!;
 
     /// <summary>Sites that never answer.</summary>
@@ -19,12 +20,28 @@ public class ShownSites : DispatchProxy
     /// <summary>What the enclaves of some sites sign in place of the key that they have.</summary>
     internal Dictionary<uint, Func<StatedKey, StatedKey>> Lies { get; } = [];
 
+    /// <summary>The same for single nodes.</summary>
+    internal Dictionary<NodeId, Func<StatedKey, StatedKey>> NodeLies { get; } = [];
+
+    /// <summary>Nodes whose statements are not shown.</summary>
+    internal HashSet<NodeId> Silent { get; } = [];
+
+    /// <summary>How many statements were asked for.</summary>
+    internal int Questions { get; private set; }
+
     internal KeyEvidence Evidence { get; set; } = null!;
 
     internal static ShownSites Of(SiteGrid sites, KeyEvidence evidence)
     {
+        var shown = Of(sites.Shared, evidence);
+        shown._sites = sites;
+        return shown;
+    }
+
+    internal static ShownSites Of(SharedGrid enclaves, KeyEvidence evidence)
+    {
         var shown = (ShownSites)Create<IVaultGrid, ShownSites>();
-        (shown._sites, shown._grid, shown.Evidence) = (sites, shown, evidence);
+        (shown._enclaves, shown._grid, shown.Evidence) = (enclaves, shown, evidence);
         return shown;
     }
 
@@ -39,7 +56,7 @@ public class ShownSites : DispatchProxy
 
     /// <summary>A client that knows nothing but these pins.</summary>
     internal GridVerifier Verifier(GridPins pins) =>
-        new((IVaultGrid)this, pins, new KnownAuthorities(_sites[1].Inside.State.Authorities!), _sites.Shared.Enclaves.Time);
+        new((IVaultGrid)this, pins, new KnownAuthorities(_enclaves["1/1"].Inside.State.Authorities!), _enclaves.Enclaves.Time);
 
     protected override object? Invoke(MethodInfo? targetMethod, object?[]? args) =>
         (targetMethod?.Name, args) switch
@@ -74,7 +91,7 @@ public class ShownSites : DispatchProxy
         if (Down.Contains(site))
             return new Refusal(RefusalCode.GridUnavailable, $"site {site} is down");
 
-        var history = await _sites[site].AskAsync(new ClusterHistoryCall());
+        var history = await _enclaves[$"{site}/1"].AskAsync(new ClusterHistoryCall());
         var records = history.Records.Select(record => new ClusterRecord(
             record.Request,
             [.. record.Approvals.Select(approval => new RequestApproval(approval.Certificate, approval.Signature))],
@@ -92,12 +109,15 @@ public class ShownSites : DispatchProxy
             Assert.Fail($"the client waited for site {site}");
         }
 
-        var said = await _sites[site].AskAsync(new StateCall(query));
-        if (!Lies.TryGetValue(site, out var lie))
+        Questions++;
+        if (Silent.Contains(node))
+            return new Refusal(RefusalCode.EnclaveDetached, $"node {node} is down");
+        var said = await _enclaves[node].AskAsync(new StateCall(query));
+        if (!Lies.TryGetValue(site, out var lie) && !NodeLies.TryGetValue(node, out lie))
             return new DeviceStatement(said.Statement, said.Certificate, said.Signature);
 
         var state = StateStatement.Parse(said.Statement.Span).Value;
         var lied = (state with { Key = lie(state.Key!) }).ToBytes();
-        return new DeviceStatement(lied, said.Certificate, _sites[site].Inside.State.Identity!.Key!.Sign(lied));
+        return new DeviceStatement(lied, said.Certificate, _enclaves[node].Inside.State.Identity!.Key!.Sign(lied));
     }
 }

@@ -139,7 +139,7 @@ public sealed class SiteVerifierTests(SiteGrid sites) : IClassFixture<SiteGrid>
         Assert.DoesNotContain(pins.Current.For(All[0]).Keys, pin => pin.Deleted);
     }
 
-    private static RequestStatus Done(RequestDocument request) =>
+    internal static RequestStatus Done(RequestDocument request) =>
         new()
         {
             RequestId = request.Request.Id,

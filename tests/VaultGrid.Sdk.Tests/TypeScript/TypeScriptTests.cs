@@ -105,6 +105,14 @@ public sealed class TypeScriptTests(WalletGrid grid, InstalledPackage package) :
         await NodeAsync("lies.test.js", $"ACCOUNT={(await grid.OpenAsync()).Name}");
 
     [Fact]
+    public async Task TypeScript_takes_a_new_policy_of_a_shared_key_from_no_single_holder()
+    {
+        var key = await grid.CreateSharedAsync("permit transfer");
+        await grid.Local.ChangeSharedPolicyAsync(key, policy => policy with { Refresh = TimeSpan.FromDays(30) }, Cancel);
+        await NodeAsync("holders.test.js", $"KEY=1/{key}");
+    }
+
+    [Fact]
     public async Task TypeScript_refuses_a_request_that_differs_from_its_order()
     {
         var (ether, bitcoin) = (await grid.OpenAsync(), await grid.OpenBitcoinAsync(KeyKind.Bip32));

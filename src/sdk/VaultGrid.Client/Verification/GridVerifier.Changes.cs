@@ -135,7 +135,7 @@ public sealed partial class GridVerifier
         };
     }
 
-    // A site that lies must not get a deletion or a policy into the pins.
+    // A site or a holder that lies must not get a deletion or a policy into the pins.
     private async Task PinStatedAsync(
         MemberAnswers answers,
         Question question,
@@ -152,6 +152,9 @@ public sealed partial class GridVerifier
         if (await SitesOfAsync(any.Key!.Birth, question.Pins, clusters, cancellationToken).ConfigureAwait(false) is not { } sites)
             return;
 
+        if (sites == 1)
+            stated = await AgreedAmongAsync([.. answers.Statements.Select(member => member.State)], cancellationToken)
+                .ConfigureAwait(false);
         var agreed = stated
             .GroupBy(state => (state.Key!.Standing, state.Key.Policy, state.Key.PolicyNumber))
             .Where(same => sites == 1 || question.Pins.CountSites(same.Select(state => state.Node.Cluster)) > SiteRefusals.FaultyOf(sites));

@@ -1,6 +1,6 @@
 namespace VaultGrid.Client;
 
-// Keys and addresses: within one site, the statement of one member is enough.
+// Keys and addresses: within one site, the statement of one member is enough, but for a shared key's new policy.
 public sealed partial class GridVerifier
 {
     /// <summary>Checks that the pins have no other key in use under a name. It asks nobody.</summary>
@@ -125,19 +125,13 @@ public sealed partial class GridVerifier
         CancellationToken cancellationToken
     )
     {
-        if (clusters is not [var home, ..])
+        if (clusters.Count == 0)
             return Unverified.Because($"the grid names no cluster that holds the key {hash}");
         var question = new Question(Pins.Current, hash, path);
-        return question.Pins.HasSeveralSites
-            ? await AmongSitesAsync(question, clusters, check, cancellationToken).ConfigureAwait(false)
-            : Pinned(await OneMemberAsync(question, clusters, check, cancellationToken).ConfigureAwait(false), home);
-    }
-
-    private Outcome<StateStatement> Pinned(Outcome<StateStatement> stated, ClusterId home)
-    {
-        if (stated.Is(out var state, out _))
-            Pins.Update(pins => pins.With(state.Key!, [home]));
-        return stated;
+        if (question.Pins.HasSeveralSites)
+            return await AmongSitesAsync(question, clusters, check, cancellationToken).ConfigureAwait(false);
+        var stated = await OneMemberAsync(question, clusters, check, cancellationToken).ConfigureAwait(false);
+        return await AtOneSiteAsync(stated, question, clusters, check, cancellationToken).ConfigureAwait(false);
     }
 
     // A key of several clusters must stay usable while the first is down. Another one speaks for it only under the same administrators.

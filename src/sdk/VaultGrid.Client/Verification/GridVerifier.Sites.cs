@@ -23,15 +23,15 @@ public sealed partial class GridVerifier
         var (hash, pins) = (question.Key!.Value, question.Pins);
         Task<Outcome<StateStatement>>? asked = null;
         if (pins.CountSites(clusters) == 1 && !await IsSharedAsync().ConfigureAwait(false))
-            return Pinned(await OneAsync().ConfigureAwait(false), clusters[0]);
+            return await AloneAsync().ConfigureAwait(false);
 
         // Only a shared key has such evidence.
         if (!(await CreationAsync(hash, cancellationToken).ConfigureAwait(false)).Is(out var creation, out var refusal))
-            return await IsSharedAsync().ConfigureAwait(false) ? refusal : Pinned(await OneAsync().ConfigureAwait(false), clusters[0]);
+            return await IsSharedAsync().ConfigureAwait(false) ? refusal : await AloneAsync().ConfigureAwait(false);
 
         List<ClusterId> known = [.. clusters.Union(pins.ClustersOf(hash)).Union(((ISharedKeyBirth)creation).Holders.Clusters)];
         if (pins.CountSites(known) == 1)
-            return Pinned(await OneAsync().ConfigureAwait(false), clusters[0]);
+            return await AloneAsync().ConfigureAwait(false);
 
         var agreed = await AgreedAsync(question, known, new SiteAgreement(pins, creation, known), Check, cancellationToken)
             .ConfigureAwait(false);
@@ -40,6 +40,10 @@ public sealed partial class GridVerifier
         return agreed;
 
         Task<Outcome<StateStatement>> OneAsync() => asked ??= OneMemberAsync(question, clusters, check, cancellationToken);
+
+        async Task<Outcome<StateStatement>> AloneAsync() =>
+            await AtOneSiteAsync(await OneAsync().ConfigureAwait(false), question, clusters, check, cancellationToken)
+                .ConfigureAwait(false);
 
         async Task<bool> IsSharedAsync() =>
             (await OneAsync().ConfigureAwait(false)).Is(out var alone, out _) && alone.Key!.Birth.Kind.IsShared();

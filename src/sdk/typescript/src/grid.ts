@@ -49,9 +49,10 @@ export async function connect(options: VaultGridOptions = {}): Promise<VaultGrid
         return value;
     };
 
-    // Of several sites only the first is called: the wallet and its events stay with the home site.
-    const address = setting('address', 'VAULTGRID_GRID').replace(/\s*,.*/, '');
-    if (!/^https:\/\/[^/?#@]+\/?$/.test(address)) throw malformed('the address of a grid is https://host:port and nothing more');
+    // The wallet and its events stay with the home site, which comes first. The others only confirm a shared key's new policy.
+    const addresses = setting('address', 'VAULTGRID_GRID').split(/\s*,\s*/).filter(Boolean);
+    if (addresses.length === 0 || !addresses.every((address) => /^https:\/\/[^/?#@]+\/?$/.test(address)))
+        throw malformed('the address of a grid is https://host:port and nothing more');
     const authorities = new Authorities(await readFile(setting('authoritiesFile', 'VAULTGRID_AUTHORITIES'), 'utf8'));
     const pins = new Pins(await readFile(setting('pinsFile', 'VAULTGRID_PINS'), 'utf8'));
     const identity = await openIdentity(
@@ -61,12 +62,13 @@ export async function connect(options: VaultGridOptions = {}): Promise<VaultGrid
     );
 
     const { timeout = 40_000, retries = 3 } = options;
-    const rest = new Rest(new URL(address), identity, authorities, { timeout, retries });
-    const keys = new Keys(new Members(rest, pins, authorities), pins);
+    const sites = addresses.map((address) => new Rest(new URL(address), identity, authorities, { timeout, retries }));
+    const rest = sites[0]!;
+    const keys = new Keys(new Members(rest, pins, authorities, sites.slice(1)), pins);
     return {
         wallet: new Wallet(rest, identity, new Accounts(keys, pins)),
         events: new Events(rest, timeout),
         key: (reference) => Key.open(rest, identity, keys, reference),
-        close: () => rest.close(),
+        close: () => sites.forEach((site) => site.close()),
     };
 }

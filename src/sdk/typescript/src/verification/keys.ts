@@ -1,6 +1,7 @@
 import { derive, type ExtendedKey, readExtendedKey, stepsOf } from '../chains/bip32.js';
 import { hashOf } from '../encoding/bytes.js';
 import { failClosed, hasCode, unverified, VaultGridError } from '../errors.js';
+import { HolderAgreement, needsAgreement } from './holder-agreement.js';
 import type { Members } from './members.js';
 import type { KeyPin, Pins } from './pins.js';
 import type { StatedKey, StateStatement } from './state-statement.js';
@@ -58,7 +59,6 @@ export class Keys {
         return { key: key!, extended: failClosed('the stated public key', () => readExtendedKey(extendedKey)) };
     }
 
-    // A key of several clusters must stay usable while the first is down. Another one speaks for it only under the same administrators.
     private async ask(named: NamedKey, path: string): Promise<StateStatement> {
         const [home] = named.clusters;
         if (home === undefined) throw unverified(`the grid names no cluster that holds the key '${named.name}'`);
@@ -66,16 +66,34 @@ export class Keys {
         const namesake = pinned.keys.find((pin) => pin.name === named.name && pin.key !== named.hash && !pin.deleted);
         if (namesake) throw unverified(`the grid shows the key ${named.hash} as '${named.name}', and the pins have ${namesake.key}`);
 
+        let state = await this.askOne(named, path, pinned);
+        const stated = state.key!;
+        if (needsAgreement(stated, pinned.keys)) {
+            const holders = new HolderAgreement(this.members, this.pins, home);
+            await holders.hear(stated);
+
+            // The first to answer may be the one that lies.
+            if (!holders.agree(stated))
+                state = await this.askOne(named, path, pinned, (key) => {
+                    if (needsAgreement(key, pinned.keys) && !holders.agree(key)) throw holders.tooFew(key);
+                });
+        }
+        this.pins.advanceKey(home, named.name, named.hash, state.key!.policy);
+        return state;
+    }
+
+    // A key of several clusters must stay usable while the first is down. Another one speaks for it only under the same administrators.
+    private async askOne(named: NamedKey, path: string, pinned: ReturnType<Pins['of']>, check?: (key: StatedKey) => void): Promise<StateStatement> {
+        const home = pinned.cluster;
         const failures = [];
         for (const cluster of new Set(named.clusters)) {
             try {
-                const state = await this.members.ask(cluster, named.hash, path, (stated) => {
+                return await this.members.ask(cluster, named.hash, path, (stated) => {
                     const key = checkKey(stated, named, pinned.keys);
                     if (cluster !== home && (stated.admins !== pinned.admins.hash || isCopied(key) || !key.clusters.includes(home)))
                         throw unverified(`node ${stated.node} doesn't speak for cluster ${home}`);
+                    check?.(key);
                 });
-                this.pins.advanceKey(home, named.name, named.hash, state.key!.policy);
-                return state;
             } catch (error) {
                 if (hasCode(error, 'policy.path', 'caller.rate')) throw error;
                 failures.push(error);

@@ -17,6 +17,8 @@ export interface ClusterPins {
     keys: KeyPin[];
     admins?: DocumentPin;
     membership?: DocumentPin;
+    firstAdmins?: string;
+    devices?: { node: string; member: boolean }[];
 }
 
 export interface AccountPin {
@@ -36,7 +38,6 @@ interface PinsFile {
 const fileMembers = ['v', 'firstAdmins', 'clusters', 'accounts', 'chains', 'domains', 'freezes'];
 
 // A cluster's own `tee` binds those who seal keys to its members, which this package never does.
-// Its `firstAdmins` tells sites apart. No site is believed about a shared key's addresses in any case.
 const clusterMembers = ['cluster', 'devices', 'keys', 'admins', 'membership', 'tee', 'firstAdmins'];
 
 const newer = (pinned: DocumentPin | undefined, seen: DocumentPin): DocumentPin => (pinned && pinned.number >= seen.number ? pinned : seen);
@@ -45,12 +46,15 @@ const newer = (pinned: DocumentPin | undefined, seen: DocumentPin): DocumentPin 
 export class Pins {
     private readonly firstAdmins: string;
     private readonly clusters: Map<string, ClusterPins>;
+    private readonly sites: Map<string, string>;
     readonly accounts: Map<string, AccountPin>;
 
     constructor(json: string) {
         const file = failClosed('the pins file', () => checked(JSON.parse(json) as PinsFile), 'input.malformed');
         this.firstAdmins = file.firstAdmins;
         this.clusters = new Map(file.clusters.map((pins) => [pins.cluster, pins]));
+        // Until a member has spoken, only the user can have set the policy.
+        this.sites = new Map(file.clusters.map((pins) => [pins.cluster, (pins.membership ? pins.firstAdmins : pins.admins?.hash) ?? file.firstAdmins]));
         this.accounts = new Map(file.accounts.map((pin) => [pin.name, pin]));
     }
 
@@ -58,6 +62,25 @@ export class Pins {
     of(cluster: string): ClusterPins & { admins: DocumentPin } {
         const pins = this.clusters.get(cluster) ?? { cluster, keys: [] };
         return { ...pins, admins: pins.admins ?? { number: 0, hash: this.firstAdmins } };
+    }
+
+    get hasSeveralSites(): boolean {
+        return [...this.sites.values()].some((site) => site !== this.firstAdmins);
+    }
+
+    /** Clusters that began under the same administrators are one site. */
+    countSites(clusters: string[]): number {
+        return new Set(clusters.map((cluster) => this.sites.get(cluster) ?? this.firstAdmins)).size;
+    }
+
+    /** The pinned clusters of the site that a cluster is of. */
+    siteOf(cluster: string): string[] {
+        return [...this.clusters.keys()].filter((other) => this.countSites([cluster, other]) === 1);
+    }
+
+    /** The clusters in which a key was seen. */
+    clustersOf(key: string): string[] {
+        return [...this.clusters.values()].filter(({ keys }) => keys.some((pin) => pin.key === key)).map(({ cluster }) => cluster);
     }
 
     advanceCluster(cluster: string, admins: DocumentPin, membership: DocumentPin): void {

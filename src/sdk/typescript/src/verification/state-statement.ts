@@ -6,10 +6,13 @@ const standings = ['held', 'released', 'deleted', 'missing'] as const;
 
 export interface StatedKey {
     hash: string;
-    birth: { keyId: string; kind: string; fingerprint: string };
+    birth: { keyId: string; kind: string; fingerprint: string; policy: string; request: string };
     standing: (typeof standings)[number] | undefined;
     policy: { hash: string; number: number };
     clusters: string[];
+    /** How many sign together: f + 1 for a shared key. */
+    needed: number;
+    holders: string[];
 }
 
 export interface StateStatement {
@@ -43,9 +46,10 @@ function readKey(reader: WireReader): StatedKey {
     const standing = standings[reader.u8()];
     const policy = { hash: reader.hash(), number: reader.u64() };
     const clusters = reader.list(() => String(reader.u32()));
-    reader.u32(); // how many are needed
+    const needed = reader.u32();
     reader.hash(); // shares
-    reader.list(() => reader.node()); // holders
+    const holders = reader.list(() => reader.node());
     reader.bytes(); // public key
-    return { hash: hashOf('birth-record', birth), birth: JSON.parse(birth.toString()) as StatedKey['birth'], standing, policy, clusters };
+    const record = JSON.parse(birth.toString()) as StatedKey['birth'];
+    return { hash: hashOf('birth-record', birth), birth: record, standing, policy, clusters, needed, holders };
 }
