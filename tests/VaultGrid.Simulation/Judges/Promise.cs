@@ -9,6 +9,9 @@ internal enum Promise
     OneVersionPerNumber,
     PolicyNeverGoesBack,
 
+    /// <summary>Every policy in force at a node was approved on top of one that was in force.</summary>
+    PolicyFollowsOneInForce,
+
     /// <summary>No policy is in force that the administrators did not have executed.</summary>
     NoRejectedPolicy,
 

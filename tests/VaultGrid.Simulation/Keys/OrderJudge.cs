@@ -6,6 +6,7 @@ namespace VaultGrid.Simulation;
 internal sealed class OrderJudge(World world)
 {
     private readonly HashSet<Hash256> _executed = [];
+    private readonly HashSet<Hash256> _everInForce = [];
     private readonly Dictionary<NodeId, VaultKey?> _keys = [];
     private ulong _lastEnacted;
 
@@ -30,6 +31,8 @@ internal sealed class OrderJudge(World world)
 
     public void See(VaultState state)
     {
+        if (state.Keys.All.FirstOrDefault()?.Policies is { } policies && _everInForce.Add(policies.CurrentHash))
+            DemandBasis(state.Node, policies.Current);
         if (state.Phase != EnclavePhase.Member)
             return;
         var key = _keys[state.Node] = state.Keys.All.FirstOrDefault();
@@ -52,5 +55,11 @@ internal sealed class OrderJudge(World world)
             if (isBehind || policy < _lastEnacted)
                 throw new SetbackException($"node {node} still has a share of version {version} under policy {policy}");
         }
+    }
+
+    private void DemandBasis(NodeId node, KeyPolicy policy)
+    {
+        if (policy.Predecessor is { } basis && !_everInForce.Contains(basis))
+            world.Break(Promise.PolicyFollowsOneInForce, $"node {node} has policy {policy.Number}, whose predecessor never was in force");
     }
 }

@@ -10,6 +10,9 @@ internal sealed record SharedBackup(KeyVersion Version, KeyEvidence Evidence, IR
     /// <summary>As <c>key backup update</c> writes them.</summary>
     public IReadOnlyList<ApprovedRecord> Later { get; init; } = [];
 
+    /// <summary>Stands for the changes that <see cref="Later"/> leaves out.</summary>
+    public PolicyVoucher? Voucher { get; init; }
+
     public static async Task<SharedBackup> TakeAsync(Estate estate, Hash256 key)
     {
         var (told, files) = (await ToldKey.AskAsync(estate.Home, key), new List<SignedStatement>());
@@ -51,7 +54,13 @@ internal sealed record SharedBackup(KeyVersion Version, KeyEvidence Evidence, IR
         var (admins, dealers, shares) = (estate.Admins, DealersAmong(estate, holders), new List<DealtBackup>());
         foreach (var (file, node) in dealers)
             shares.Add(new DealtBackup(file, await estate.SessionKeyAsync(node), []));
-        var document = new SharedRestoreDocument(Evidence.WithLater(Later).WithLater(known?.Evidence.Changes ?? []), shares);
+        var later = VouchedEvidence.Of(
+            Evidence.WithLater(Later).WithLater(known?.Evidence.Changes ?? []),
+            Read(Files[0]),
+            Voucher,
+            known?.Voucher
+        );
+        var document = new SharedRestoreDocument(later.Evidence, shares) { Voucher = later.Voucher };
         var request = admins.Across(
             new RestoreSharedKeyRequest
             {
@@ -61,6 +70,7 @@ internal sealed record SharedBackup(KeyVersion Version, KeyEvidence Evidence, IR
                 Backup = Version.Hash(),
                 Content = document.Content(),
                 Witness = PinnedWitnessOf(document.Evidence),
+                Unproven = RecordedPolicyOf(estate, later),
                 Holders = HolderSet.Of(holders, Version.Faulty).Value,
                 Devices = estate.DevicesOf(holders),
                 Dealers = [.. dealers.Select(dealer => dealer.Node)],
@@ -117,6 +127,13 @@ internal sealed record SharedBackup(KeyVersion Version, KeyEvidence Evidence, IR
     }
 
     private static ShareBackup Read(SignedStatement file) => ShareBackup.Parse(file.Statement.Span).Value;
+
+    // Where nothing proves the policy, the operator's own records must have it.
+    private Hash256? RecordedPolicyOf(Estate estate, VouchedEvidence later) =>
+        !later.IsProvenFrom(Read(Files[0]), new CertificateCache())
+        && estate.Judge.Order.PinnablePolicies.Contains(later.Evidence.PolicyHash)
+            ? later.Evidence.PolicyHash
+            : null;
 
     // The operator's pins name every device that there has been.
     private Hash256? PinnedWitnessOf(KeyEvidence evidence) =>

@@ -135,7 +135,7 @@ internal sealed class SharedKey(Estate estate, KeyPolicy first, KeyKind kind, in
     protected override async Task UpdateBackupAsync(Site site)
     {
         var told = await ToldKey.AskAsync(site, Key);
-        _backup = _backup! with { Later = told.Evidence.Changes };
+        _backup = _backup! with { Later = told.Evidence.Changes, Voucher = told.Voucher };
     }
 
     public override async Task<(KeyPolicy Policy, IReadOnlyList<NodeId> Holders)> DescribeAsync(Site site)

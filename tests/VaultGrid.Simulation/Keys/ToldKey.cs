@@ -10,6 +10,8 @@ internal sealed record ToldKey(KeyVersion Version, KeyEvidence Evidence, IReadOn
 {
     public IReadOnlyList<NodeId> Nodes => [.. Holders.Select(holder => holder.Node)];
 
+    public PolicyVoucher? Voucher { get; private init; }
+
     public static async Task<ToldKey> AskAsync(Site site, Hash256 key) =>
         await FindAsync(site, key) ?? throw new SetbackException($"{site.Name} doesn't know the key");
 
@@ -29,6 +31,7 @@ internal sealed record ToldKey(KeyVersion Version, KeyEvidence Evidence, IReadOn
             {
                 Device = last?.Device ?? holder.Device,
             };
-        return new ToldKey(version, EnclaveDocuments.Evidence(told.Evidence.Span).Value, [.. holders]);
+        var (evidence, voucher) = EnclaveDocuments.Vouched([.. told.Evidence.Span, .. told.Voucher.GetValueOrDefault().Span]).Value;
+        return new ToldKey(version, evidence, [.. holders]) { Voucher = voucher };
     }
 }

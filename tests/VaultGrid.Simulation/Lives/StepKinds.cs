@@ -66,6 +66,7 @@ internal static class StepKinds
         new("forge-counts", 4, setup => setup.IsShared && setup.Has(Feature.Total | Feature.QuorumTotal), CountForger.LieAsync),
         new("hide-freeze", 5, CanFreeze, (scene, _) => scene.Freezing.Hide()),
         new("forge-history", 1, IsSharedAlone, (scene, _) => scene.Shared.HasForgedHistory = true),
+        new("forge-gap", 2, IsShared, StackedLie.PlayAsync),
         new("veto-restore", 1, IsSharedAlone, (scene, dice) => FalseVeto.PlayAsync(scene, scene.Shared, dice)),
         new("away-in-restore", 1, IsSharedAlone, AwayInRestore.PlayAsync),
         new("lose-node", 4, Any, (scene, dice) => scene.Mishaps.LoseNodes(dice, 1)),
