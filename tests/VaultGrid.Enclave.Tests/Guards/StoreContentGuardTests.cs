@@ -110,6 +110,7 @@ public sealed class StoreContentGuardTests(OpenedStore store) : IClassFixture<Op
         InlineData(2, "mark of the audit log"),
         InlineData(3, "book of witnesses"),
         InlineData(4, "wait"),
+        InlineData(7, "floors of Domains"),
         InlineData(99, "sections that are unknown")
     ]
     public void Each_section_beside_it_is_read(byte section, string saying) =>

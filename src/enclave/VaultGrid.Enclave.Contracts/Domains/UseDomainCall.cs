@@ -15,7 +15,8 @@ namespace VaultGrid.Enclave.Contracts;
 /// Then the call (<see cref="CallCheck.Admit"/>), which is used up from there on; then <c>trust.superseded</c> (the newest Trust doesn't
 /// name this enclave), <c>trust.forked</c>, <c>trust.bootstrap</c>, <c>trust.retired</c>, <c>domain.foreign</c> (no token for this
 /// enclave), <c>domain.invalid</c> (doesn't open), <c>domain.use</c> (another kind of master key, or no such version), <c>call.invalid</c>
-/// (sealed to another enclave's session key, or not for this call), <c>file.tampered</c>.
+/// (sealed to another enclave's session key, or not for this call), <c>file.tampered</c>, <c>state.conflict</c> (a later
+/// revision has replaced or dropped the master key: <see cref="DomainRevisions.CheckUse"/>).
 /// </remarks>
 /// <param name="Call">The client's call.</param>
 /// <param name="Parameters">Its parameters (<see cref="DomainParameters"/>).</param>

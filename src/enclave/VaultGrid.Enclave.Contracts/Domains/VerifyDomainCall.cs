@@ -4,7 +4,7 @@ namespace VaultGrid.Enclave.Contracts;
 
 /// <summary>
 /// Has the enclave say whether a Domain counts: its Trust in its chain, its seal, that its parts belong together. Uses no secret and
-/// changes nothing but what it learns of the chain.
+/// changes nothing but what it learns of the chain, and of the Domain's <see cref="DomainRevisions.Floor"/>.
 /// </summary>
 /// <remarks>
 /// Refused as <see cref="UseDomainCall"/> before the call. A Domain of a chain that this enclave has no wrap key for is verified where its

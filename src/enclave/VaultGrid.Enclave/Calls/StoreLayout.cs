@@ -7,6 +7,6 @@ internal static class StoreLayout
     public static VaultState Fresh { get; } =
         new(
             versioned: [HeldChains.Empty, LimitBook.None, TallyBook.None, FreezeBook.None],
-            unversioned: [WitnessBook.None, WaitingRequests.None, RejectedRequests.None, OpenedShares.None]
+            unversioned: [WitnessBook.None, WaitingRequests.None, RejectedRequests.None, OpenedShares.None, DomainFloors.None]
         );
 }

@@ -71,11 +71,15 @@ internal sealed class DomainUse(
             return refusal;
         if (!MasterKeyUse.VersionFor(asked, place.Domain.Keys).Is(out var version, out refusal))
             return refusal;
-        if (!Open(place, index, version, epoch).Is(out var master, out refusal))
+        var opened = DomainFloors.Learn(place, makesRoom: false, context).Then(_ => Open(place, index, version, epoch));
+        if (!opened.Is(out var master, out refusal))
             return refusal;
         using (master)
         {
-            var id = place.Domain.Keys.Id;
+            var keys = place.Domain.Keys;
+            if (!DomainRevisions.CheckUse(asked, keys, place.State.Floors.Of(keys)).Is(out _, out refusal))
+                return refusal;
+            var id = keys.Id;
             return Noted(
                 asked.Action.Replace('-', '.'),
                 id,

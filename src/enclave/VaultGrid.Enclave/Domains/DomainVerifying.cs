@@ -1,6 +1,6 @@
 namespace VaultGrid.Enclave;
 
-/// <summary>Says whether a Domain counts, for operators who want an enclave's word: uses no secret.</summary>
+/// <summary>Says whether a Domain counts, and learns of its rotations that way: uses no secret.</summary>
 internal sealed class DomainVerifying(CertificateGate certificates, TrustLearning learning, DomainFinding finding)
 {
     /// <summary>Verifies a Domain with the Trusts before it; of a chain that is kept here these are learned.</summary>
@@ -17,7 +17,9 @@ internal sealed class DomainVerifying(CertificateGate certificates, TrustLearnin
             return VerifyAlone(domain, before, context.State);
         if (before.Count > 0 && !context.Change(state => learning.Learn(before, state)).Is(out _, out refusal))
             return refusal;
-        return finding.Check(domain, context).Then<KnownChain>(place => place.Held.Known);
+        return finding
+            .Check(domain, context)
+            .Then(place => DomainFloors.Learn(place, makesRoom: true, context).Then<KnownChain>(_ => place.Held.Known));
     }
 
     private Outcome<KnownChain> VerifyAlone(Domain domain, IReadOnlyList<Trust> before, VaultState state)

@@ -65,6 +65,9 @@ internal sealed class StoreSections
 
         /// <summary><c>OpenedShares</c>, a section of <c>Backups/</c>.</summary>
         Openings = 6,
+
+        /// <summary><c>DomainFloors</c>, a section of <c>Domains/</c>.</summary>
+        DomainFloors = 7,
     }
 
     /// <summary>Adds a section; an empty one is none.</summary>
