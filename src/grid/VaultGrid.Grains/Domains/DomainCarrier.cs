@@ -45,6 +45,15 @@ internal sealed class DomainCarrier
         return telling ?? new Refusal(RefusalCode.DomainForeign, $"the Trust names no node of cluster {cluster} that may answer");
     }
 
+    /// <summary>Shows a revision to the HSMs of its Trust. One that misses it learns from the first use that names it.</summary>
+    public static Task ShowAsync(IGrainFactory grains, TrustBody trust, ReadOnlyMemory<byte> domain) =>
+        Task.WhenAll(
+            trust
+                .Hsms.Select(hsm => hsm.Certificate.Identity.Node)
+                .OfType<NodeId>()
+                .Select(node => grains.Enclave(node).AskAsync(new VerifyDomainCall(domain, []), CancellationToken.None))
+        );
+
     private static async Task<Outcome<TAnswer>> AskAsync<TAnswer>(
         IGrainFactory grains,
         NodeId node,

@@ -28,16 +28,28 @@ internal static class DomainDecisions
             return default(Done);
         if (next.Revision == before.Revision + 1)
             return DomainRules.CheckSuccession(before, next);
-        return
-            next.Revision > before.Revision
-            && next.First == before.First
-            && next.Owner == before.Owner
-            && DomainRules.KeepsOrigin(before, next)
+        return DomainRevisions.MayFollow(before, next)
             ? default(Done)
             : new Refusal(
                 RefusalCode.StateConflict,
                 $"the grid keeps revision {before.Revision} of Domain {before.Id}; this is revision {next.Revision}"
             );
+    }
+
+    /// <summary>May a call use this revision, while the grid keeps that one? What another encrypts, the kept one may not open.</summary>
+    public static Outcome<Done> CheckUse(DomainParameters use, DomainKeys named, DomainKeys kept)
+    {
+        // A Domain of another lineage only shares the id.
+        if (named.First != kept.First)
+            return default(Done);
+        if (use is not DomainParameters.Encrypt)
+            return DomainRevisions.CheckUse(use, named, DomainRevisions.Floor(kept));
+        var remedy =
+            named.Revision > kept.Revision ? "hand it the Domain's newest file ('vaultgrid key restore')" : "read it and ask again";
+        return new Refusal(
+            RefusalCode.StateConflict,
+            $"the grid keeps revision {kept.Revision} of Domain {kept.Id}, and encrypts under no other: {remedy}"
+        );
     }
 
     /// <summary>

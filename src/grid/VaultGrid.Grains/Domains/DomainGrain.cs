@@ -1,3 +1,4 @@
+using Microsoft.Extensions.Options;
 using VaultGrid.Enclave.Contracts;
 using VaultGrid.Grains.Authorities;
 using VaultGrid.Grains.Trusts;
@@ -6,19 +7,21 @@ namespace VaultGrid.Grains.Domains;
 
 /// <summary>
 /// One Domain. Uses go beside each other; what writes a revision goes alone, under the revision that it names, and is stored before it is
-/// answered. What was lost with a silo was never anybody's: an HSM keeps no Domain.
+/// answered. What was lost with a silo was never anybody's: an HSM keeps no Domain. So HSMs learn of a
+/// rotation only once it is stored.
 /// </summary>
 internal sealed class DomainGrain(
     [Kept("domain")] Kept<DomainStored> kept,
     ITrustCatalogue catalogue,
     TrustDocuments documents,
     AuthoritiesView authorities,
+    IOptions<GridGrainOptions> options,
     TimeProvider time
 ) : Grain, IDomainGrain
 {
     private readonly DomainCarrier _carrier = new();
     private DomainId _id;
-    private (Hash256 Keys, byte[] Bytes)? _whole;
+    private Found? _whole;
 
     public override Task OnActivateAsync(CancellationToken cancellationToken)
     {
@@ -42,6 +45,8 @@ internal sealed class DomainGrain(
             return refusal;
         if (!(await DocumentAsync(keys, command.Domain, cancellationToken)).Is(out var found, out refusal))
             return refusal;
+        if (!CheckRevision(call.Parameters, found.Keys).Is(out _, out refusal))
+            return refusal;
 
         var signed = Signed(command);
         var outcome = await _carrier.AskAsync(
@@ -52,7 +57,9 @@ internal sealed class DomainGrain(
             whole => new UseDomainCall(signed, command.Parameters, whole ? found.Bytes : default),
             cancellationToken
         );
-        return outcome.Is(out var served, out refusal)
+
+        // Rotations may have gone by while a slow node answered.
+        return outcome.Is(out var served, out refusal) && CheckRevision(call.Parameters, found.Keys).Is(out _, out refusal)
             ? new DomainResult(served.Node, served.Value.Master, served.Value.Result, default)
             : refusal;
     }
@@ -91,12 +98,10 @@ internal sealed class DomainGrain(
             return new Refusal(RefusalCode.RevocationsMissing, "no CAs were published to the grid");
         if (!(parsed with { Trust = trust }).Check(trusted).Is(out _, out refusal))
             return refusal;
-        return await PersistAsync(
-            DomainDecisions.Report(SealedKeys.Of(parsed), trust.Body, time.GetUtcNow()),
-            null,
-            null,
-            cancellationToken
-        );
+        var report = DomainDecisions.Report(SealedKeys.Of(parsed), trust.Body, time.GetUtcNow());
+        await PersistAsync(report, null, null, cancellationToken);
+        await ShowAsync();
+        return report;
     }
 
     public async Task<Answer<DomainReport>> ReplaceAsync(ReplaceDomain command, CancellationToken cancellationToken)
@@ -178,6 +183,9 @@ internal sealed class DomainGrain(
             ? authorities.Certificates.Parse(command.Certificate.Span).Then(caller => DomainCallRules.Check(body, caller, users))
             : default(Done);
 
+    private Outcome<Done> CheckRevision(DomainParameters use, DomainKeys named) =>
+        kept.State.Report is { } report && report.Keys != named.Hash ? DomainDecisions.CheckUse(use, named, Keys()!) : default(Done);
+
     private DomainKeys? Keys() =>
         kept.State.Report is { } report ? SealedKeys.Parse(report.SealedKeys.Span, authorities.Certificates).Value.Keys : null;
 
@@ -252,7 +260,20 @@ internal sealed class DomainGrain(
             return refusal;
         if (!(await SucceedAsync(next, Hash256.Of("call", command.Body.Span), served.Node, CancellationToken.None)).Is(out _, out refusal))
             return refusal;
+        await ShowAsync();
         return await AnsweredAsync(served.Node, cancellationToken);
+    }
+
+    // The HSMs then refuse the replaced master keys themselves, whatever becomes of the database. One that hangs is not waited for.
+    private async Task ShowAsync()
+    {
+        if (
+            (await DocumentAsync(kept.State.Report!.Keys, default, CancellationToken.None)).Is(out var found, out _)
+            && DomainRevisions.Floor(found.Keys) > 1
+        )
+            await DomainCarrier
+                .ShowAsync(GrainFactory, found.Trust, found.Bytes)
+                .EndsWithinAsync(options.Value.StatusTimeout, time, CancellationToken.None);
     }
 
     private async Task<Outcome<DomainReport>> SucceedAsync(
@@ -277,9 +298,13 @@ internal sealed class DomainGrain(
         {
             if (!(await documents.FindAsync(GrainFactory, report.Trust, cancellationToken)).Is(out var trust, out var missing))
                 return missing;
-            if (_whole?.Keys != keys)
-                _whole = (keys, SealedKeys.Parse(report.SealedKeys.Span, authorities.Certificates).Value.Under(trust).ToBytes());
-            return new Found(trust.Body, _whole.Value.Bytes);
+            if (_whole?.Keys.Hash != keys)
+            {
+                var whole = SealedKeys.Parse(report.SealedKeys.Span, authorities.Certificates).Value.Under(trust);
+                _whole = new Found(trust.Body, whole.Keys, whole.ToBytes());
+            }
+
+            return _whole;
         }
 
         if (given.IsEmpty)
@@ -287,7 +312,7 @@ internal sealed class DomainGrain(
         if (!Domain.Parse(given.Span, authorities.Certificates).Is(out var domain, out var refusal))
             return refusal;
         return domain.Keys.Hash == keys && domain.Keys.Id == _id
-            ? new Found(domain.Trust.Body, given)
+            ? new Found(domain.Trust.Body, domain.Keys, given)
             : new Refusal(RefusalCode.DomainInvalid, "the document is not the Domain that the call names");
     }
 
@@ -312,5 +337,5 @@ internal sealed class DomainGrain(
 
     private sealed record ReadCall(CallBody Body, DomainParameters Parameters);
 
-    private sealed record Found(TrustBody Trust, ReadOnlyMemory<byte> Bytes);
+    private sealed record Found(TrustBody Trust, DomainKeys Keys, ReadOnlyMemory<byte> Bytes);
 }
