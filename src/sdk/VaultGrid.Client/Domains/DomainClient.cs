@@ -11,9 +11,10 @@ namespace VaultGrid.Client;
 /// <param name="identity">Who calls. A Domain's list of users says what it may do, or else the claims in its certificate.</param>
 /// <param name="authorities">What Domains and nodes are verified by.</param>
 /// <param name="time">The clock.</param>
-public sealed class DomainClient(ITrustGrid grid, TlsIdentity identity, KnownAuthorities authorities, TimeProvider time)
+public sealed partial class DomainClient(ITrustGrid grid, TlsIdentity identity, KnownAuthorities authorities, TimeProvider time)
 {
     private readonly CertificateCache _certificates = new();
+    private readonly DomainRoute _route = new();
     private volatile StrongBox<NodeId>? _lastNode;
 
     /// <summary>
@@ -78,8 +79,8 @@ public sealed class DomainClient(ITrustGrid grid, TlsIdentity identity, KnownAut
             .Then(Pin);
     }
 
-    /// <summary>Has the key of a new file wrapped.</summary>
-    /// <param name="domain">The Domain, checked.</param>
+    /// <summary>Has the key of a new file wrapped under the newest master key.</summary>
+    /// <param name="domain">The Domain, checked. From an earlier revision the client catches up (<see cref="CatchUpAsync"/>).</param>
     /// <param name="streamPart">The file's stream part (<see cref="FileHeader.NewStreamPart"/>).</param>
     /// <param name="fileKey">32 random bytes; sealed to one enclave, stays the caller's.</param>
     /// <param name="cancellationToken">Gives up waiting.</param>
@@ -93,25 +94,31 @@ public sealed class DomainClient(ITrustGrid grid, TlsIdentity identity, KnownAut
     {
         ArgumentNullException.ThrowIfNull(domain);
         ArgumentNullException.ThrowIfNull(fileKey);
-        return await CallAgain
-            .AskAsync(time, () => WrapAtSomeAsync(domain, streamPart, fileKey, cancellationToken), cancellationToken)
-            .ConfigureAwait(false);
+        return await UnderNewestAsync(domain, WrapUnderAsync, cancellationToken).ConfigureAwait(false);
+
+        Task<Outcome<FileHeader>> WrapUnderAsync(Domain newest) =>
+            CallAgain.AskAsync(time, () => WrapAtSomeAsync(newest, streamPart, fileKey, cancellationToken), cancellationToken);
     }
 
-    /// <summary>Has the key of a file opened, into locked memory here.</summary>
-    public Task<Outcome<SecretBytes>> UnwrapAsync(Domain domain, FileHeader header, CancellationToken cancellationToken)
+    /// <summary>Has the key of a file opened, into locked memory here. For a later master key, the client catches up.</summary>
+    public async Task<Outcome<SecretBytes>> UnwrapAsync(Domain domain, FileHeader header, CancellationToken cancellationToken)
     {
         ArgumentNullException.ThrowIfNull(domain);
         ArgumentNullException.ThrowIfNull(header);
-        return header.Domain == domain.Keys.Id.Value
-            ? OpenAsync(
-                domain,
-                new DomainParameters.DecryptFile(domain.Keys.Hash, header.Bytes) { Authenticated = true },
-                cancellationToken
-            )
-            : Task.FromResult<Outcome<SecretBytes>>(
-                new Refusal(RefusalCode.DomainInvalid, $"the file belongs to Domain {new DomainId(header.Domain)}, not to {domain.Keys.Id}")
+        if (header.Domain != domain.Keys.Id.Value)
+            return new Refusal(
+                RefusalCode.DomainInvalid,
+                $"the file belongs to Domain {new DomainId(header.Domain)}, not to {domain.Keys.Id}"
             );
+        if (
+            !(await HoldingAsync(domain, header.MasterVersion, cancellationToken).ConfigureAwait(false)).Is(
+                out var holding,
+                out var refusal
+            )
+        )
+            return refusal;
+        var parameters = new DomainParameters.DecryptFile(holding.Keys.Hash, header.Bytes) { Authenticated = true };
+        return await OpenAsync(holding, parameters, cancellationToken).ConfigureAwait(false);
     }
 
     /// <summary>
@@ -180,7 +187,7 @@ public sealed class DomainClient(ITrustGrid grid, TlsIdentity identity, KnownAut
     /// <summary>Has the next revision written for the newest Trust, with a new master key if asked.</summary>
     /// <param name="domain">The Domain as it is.</param>
     /// <param name="newMaster">Draws a new master key for new data.</param>
-    /// <param name="oldest">Drops master keys below this version; 0 drops none.</param>
+    /// <param name="oldest">Drops master keys below this version, so that the grid's Domain opens nothing under them; 0 drops none.</param>
     /// <param name="cancellationToken">Gives up waiting.</param>
     public Task<Outcome<Domain>> RotateAsync(Domain domain, bool newMaster, uint oldest, CancellationToken cancellationToken) =>
         RotateAsync(domain, newMaster, oldest, users: null, cancellationToken);
@@ -226,7 +233,7 @@ public sealed class DomainClient(ITrustGrid grid, TlsIdentity identity, KnownAut
         using var signer = new CallSigner(identity, new CallTarget.OfDomain(domain.Keys.Id));
         var call = signer.Sign(
             new DomainParameters.Retire(domain.Keys.Hash),
-            DomainRoute.Nodes(domain.Trust.Body)[0].Cluster,
+            _route.Nodes(domain.Trust.Body)[0].Cluster,
             time.GetUtcNow(),
             node: null
         );
@@ -272,7 +279,7 @@ public sealed class DomainClient(ITrustGrid grid, TlsIdentity identity, KnownAut
     )
     {
         Refusal? last = null;
-        foreach (var node in DomainRoute.Nodes(domain.Trust.Body))
+        foreach (var node in _route.Nodes(domain.Trust.Body))
         {
             var answer = await WrapAtAsync(node, domain, streamPart, fileKey, cancellationToken).ConfigureAwait(false);
 
@@ -346,7 +353,7 @@ public sealed class DomainClient(ITrustGrid grid, TlsIdentity identity, KnownAut
     )
     {
         Refusal? last = null;
-        foreach (var cluster in DomainRoute.Clusters(trust))
+        foreach (var cluster in _route.Clusters(trust))
         {
             var outcome = await AskAtAsync(cluster, domain, parameters, document, cancellationToken).ConfigureAwait(false);
             if (outcome.Refusal is not { } refusal || !DomainRoute.GoesOn(refusal.Code))

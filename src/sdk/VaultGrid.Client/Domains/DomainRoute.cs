@@ -1,21 +1,21 @@
 namespace VaultGrid.Client;
 
 /// <summary>Whom a client asks, and when it asks the next.</summary>
-internal static class DomainRoute
+internal sealed class DomainRoute
 {
-    private static uint _turn;
+    private uint _turn;
 
     public static Refusal Nobody => new(RefusalCode.DomainForeign, "the Domain's Trust names no node of this grid");
 
     /// <summary>The nodes of a Trust; neighbouring calls begin at neighbouring nodes.</summary>
-    public static IReadOnlyList<NodeId> Nodes(TrustBody trust)
+    public IReadOnlyList<NodeId> Nodes(TrustBody trust)
     {
         List<NodeId> nodes = [.. trust.Hsms.Select(hsm => hsm.Certificate.Identity.Node).OfType<NodeId>()];
         var turn = (int)(Interlocked.Increment(ref _turn) % (uint)Math.Max(1, nodes.Count));
         return [.. nodes.Skip(turn), .. nodes.Take(turn)];
     }
 
-    public static IReadOnlyList<ClusterId> Clusters(TrustBody trust) => [.. Nodes(trust).Select(node => node.Cluster).Distinct()];
+    public IReadOnlyList<ClusterId> Clusters(TrustBody trust) => [.. Nodes(trust).Select(node => node.Cluster).Distinct()];
 
     /// <summary>
     /// Which of two refusals says more: what a node said of the call, then that one will answer soon, and least that one is down.

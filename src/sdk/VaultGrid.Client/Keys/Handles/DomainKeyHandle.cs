@@ -17,6 +17,7 @@ internal sealed class DomainKeyHandle(DomainKeySource source, DomainClient domai
     ];
 
     private readonly DomainMaster _master = reference.Master == 0 ? opened.Keys.Current : opened.Keys.Master(reference.Master).Value;
+    private readonly Lock _advancing = new();
     private volatile Domain _domain = opened;
 
     public override KeyDescription Description { get; } =
@@ -94,7 +95,7 @@ internal sealed class DomainKeyHandle(DomainKeySource source, DomainClient domai
                 RefusalCode.KeyUnknown,
                 $"Domain {Description.Name} has dropped master key {_master.Version}: open it again"
             );
-        _domain = domain;
+        Advance(domain);
         return default(Done);
     }
 
@@ -123,6 +124,7 @@ internal sealed class DomainKeyHandle(DomainKeySource source, DomainClient domai
     protected override async Task<Outcome<byte[]>> WrapAsync(SecretBytes dataKey, CancellationToken cancellationToken)
     {
         var wrapped = await domains.WrapAsync(_domain, FileHeader.NewStreamPart(), dataKey, cancellationToken).ConfigureAwait(false);
+        Advance(domains.Latest(_domain));
         return wrapped.Then<byte[]>(header => header.Bytes.ToArray());
     }
 
@@ -142,4 +144,14 @@ internal sealed class DomainKeyHandle(DomainKeySource source, DomainClient domai
         Authorisation.Approvals approvals,
         CancellationToken cancellationToken
     ) => NoApprovers;
+
+    // Calls overlap, and a slow one must not bring its revision back.
+    private void Advance(Domain domain)
+    {
+        lock (_advancing)
+        {
+            if (domain.Keys.Revision >= _domain.Keys.Revision)
+                _domain = domain;
+        }
+    }
 }
