@@ -26,9 +26,9 @@ internal static class Confirmation
     public static void AskBeforeHandingOver(Invocation run, Report what, bool yes, string question) =>
         Ask(run, what, yes, question, ("the recipient", "handed over"), "give --fingerprint with what the recipient has told you");
 
-    /// <summary>The same before a key pair is put out of reach.</summary>
+    /// <summary>The same before a Domain's master key is put out of reach.</summary>
     public static void AskBeforeLoss(Invocation run, Report what, bool yes, string question) =>
-        Ask(run, what, yes, question, ("the loss of a key pair", "given up"), "move what depends on it, then give --yes");
+        Ask(run, what, yes, question, ("the loss of a master key", "given up"), "move what depends on it, then give --yes");
 
     /// <summary>The same before a revocation ends a quorum.</summary>
     public static void AskBeforePublishing(Invocation run, Report what, string question) =>

@@ -97,6 +97,13 @@ internal sealed class BackupVerifyCommand : KeyVerb
             var sent = RandomNumberGenerator.GetBytes(Aes256Gcm.KeyLength);
             using var probe = SecretBytes.Take(sent.ToArray());
             var header = await run.Domains.WrapAsync(domain, FileHeader.NewStreamPart(), probe, run.Cancellation).OrEnd();
+            if (header.MasterVersion != master.Version)
+                throw CommandEndedException.Refused(
+                    new Refusal(
+                        RefusalCode.StateConflict,
+                        $"{path} lacks master key {header.MasterVersion}, which new data are under: make a new backup with 'vaultgrid key backup'"
+                    )
+                );
 
             // Anybody can answer with bytes that look like a wrapped key. Only an HSM can give the probe back.
             using var back = await run.Domains.UnwrapAsync(domain, header, run.Cancellation).OrEnd();

@@ -32,14 +32,15 @@ internal sealed class DomainRewrapFileCommand()
         );
         var header = (await FileHeader.ReadAsync(file, run.Cancellation)).OrEnd(path);
         var domain = await DomainInput.ReadAsync(run, run.Get(_domain) ?? new DomainId(header.Domain).ToString());
+        var newest = (await run.Domains.CatchUpAsync(domain, run.Cancellation).OrEnd()).Keys.Current.Version;
         var json = new JsonObject
         {
             ["file"] = path,
             ["domain"] = domain.Keys.Id.ToString(),
             ["from"] = header.MasterVersion,
-            ["to"] = domain.Keys.Current.Version,
+            ["to"] = newest,
         };
-        if (header.MasterVersion == domain.Keys.Current.Version)
+        if (header.MasterVersion == newest)
             return new Report(json).Line($"{path} is under master key {header.MasterVersion}, the newest, already");
 
         var next = await run.Domains.RewrapAsync(domain, header, run.Cancellation).OrEnd();

@@ -18,9 +18,9 @@ internal sealed class DomainRotateCommand()
     );
     private readonly Option<uint> _oldest = Inputs.Optional<uint>(
         "--drop-below VERSION",
-        "Drop master keys below this version: the files under them were re-wrapped"
+        "Drop master keys below this version, after asking: what is still under them stops opening"
     );
-    private readonly Option<bool> _yes = Inputs.Flag("--yes", "Drop key pairs without asking");
+    private readonly Option<bool> _yes = Inputs.Flag("--yes", "Drop master keys without asking; scripts need it for key pairs");
     private readonly Option<string[]> _users = UserOption.Option();
     private readonly Option<string?> _out = Inputs.Optional(
         "--out FILE",
@@ -53,7 +53,10 @@ internal sealed class DomainRotateCommand()
         {
             var domain = await DomainInput.ReadAsync(run, text);
             var kept = Math.Min(run.Get(_oldest), domain.Keys.Current.Version);
-            LostKeyPairs.Confirm(run, domain.Keys.Masters.Where(master => master.Version < kept), run.Get(_yes));
+
+            // A script that drops symmetric keys has said what it means. Key pairs may hold coins, and no earlier file signs with them.
+            var isMeant = run.Get(_yes) || (Console.IsInputRedirected && domain.Keys.Current.Kind == MasterKeyKind.Aes256);
+            LostMasters.Confirm(run, domain.Keys.Masters.Where(master => master.Version < kept), isMeant);
             var outcome = await run.Domains.RotateAsync(domain, run.Get(_newMaster), run.Get(_oldest), users, run.Cancellation);
             if (outcome.Refusal is null && !run.Get(_newMaster) && TakesFromSomebody(domain.Keys.Users, users))
                 run.Screen.Progress("warning: earlier revisions keep their users: only --new-master shuts a user out of new data");

@@ -71,7 +71,7 @@ internal sealed class KeyDeleteCommand : ExistingKeyVerb
         var domain = await Key.ReadDomainAsync(run);
 
         // A script that deletes has said what it means.
-        LostKeyPairs.Confirm(run, domain.Keys.Masters, yes: Console.IsInputRedirected);
+        LostMasters.Confirm(run, domain.Keys.Masters, yes: Console.IsInputRedirected);
         var status = await run.Domains.RetireAsync(domain, run.Cancellation).OrEnd();
         return new Report(DomainText.Json(status))
             .Line($"the grid serves Domain {status.Domain} no more")
