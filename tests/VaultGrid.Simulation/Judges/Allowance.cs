@@ -29,6 +29,11 @@ internal sealed record Allowance(string Name, string Page, string Words)
         "docs/reference/wallet.md",
         "a holder whose count it needs, fails while it is signed"
     );
+    public static readonly Allowance RotationMissed = new(
+        nameof(RotationMissed),
+        "docs/more/domains.md",
+        "a node that missed the rotation"
+    );
     public static readonly Allowance GapsInTurn = new(nameof(GapsInTurn), "docs/reference/wallet.md", "Such gaps are filled in turn");
     public static readonly Allowance PolicyAtOneNode = new(
         nameof(PolicyAtOneNode),

@@ -48,4 +48,7 @@ internal enum Mark
     StrangerAdopted,
     ProgressJudged,
     ThirdDay,
+
+    /// <summary>A handle has encrypted under a master key that came after its opening.</summary>
+    CaughtUp,
 }

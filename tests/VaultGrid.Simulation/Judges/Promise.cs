@@ -29,6 +29,9 @@ internal enum Promise
     SamePublicKey,
     IdPaidOnce,
 
+    /// <summary>What is encrypted after a Domain's rotation was answered is under no earlier master key.</summary>
+    NewestKeyEncrypts,
+
     /// <summary>A payment that is called final was paid, and a dropped or cancelled one never is.</summary>
     EndIsTrue,
 

@@ -44,4 +44,7 @@ internal enum Feature
 
     /// <summary>Silos ask enclaves and blockchain nodes less often than by default.</summary>
     SlowPolls = 1 << 18,
+
+    /// <summary>A symmetric Domain beside the key, with programs that outlive its rotations.</summary>
+    Domain = 1 << 19,
 }

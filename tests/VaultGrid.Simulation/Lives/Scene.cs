@@ -15,6 +15,7 @@ internal sealed class Scene
         Estate = new Estate(world, setup);
         Mishaps = new Mishaps(Estate);
         Freezing = new Freezing(this);
+        Domain = setup.Has(Feature.Domain) ? new DomainServices(Estate) : null;
         _replacing = [.. Estate.Sites.Select(site => new NodeReplacing(Estate, site))];
         if (setup.HasWallet)
             Business = new Business(this, new Desk(Estate));
@@ -39,6 +40,8 @@ internal sealed class Scene
     /// <summary>Null in the life of a key alone.</summary>
     public Business? Business { get; }
 
+    public DomainServices? Domain { get; }
+
     /// <summary>Starts the grid, and makes the key and its backup.</summary>
     public async Task FoundAsync()
     {
@@ -56,6 +59,7 @@ internal sealed class Scene
     {
         await FoundAsync();
         await (Business?.OpenAsync(Key.Key) ?? SignAsync(Estate.Home));
+        await (Domain?.OpenAsync() ?? Task.CompletedTask);
         await Mishaps.CopyAsync();
         if (Business is null || World.Dice.For("first payment").OneIn(2))
             return;

@@ -30,6 +30,7 @@ internal sealed record Setup(Feature Features)
         (Screening, 35, setup => setup.IsWholeDesk),
         (Webhook, 40, setup => setup.IsWholeDesk),
         (SlowPolls, 70, setup => setup is { HasWallet: true, IsOneSite: true }),
+        (Feature.Domain, 40, setup => setup is { HasWallet: false, IsOneSite: true }),
     ];
 
     public static IEnumerable<string> FeatureNames => Table.Select(row => NameOf(row.Feature));

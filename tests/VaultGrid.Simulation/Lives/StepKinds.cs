@@ -7,6 +7,8 @@ internal static class StepKinds
 {
     private static readonly StepKind[] KeyWork =
     [
+        new("encrypt", 8, Has(Feature.Domain), (scene, dice) => scene.Domain!.EncryptAsync(dice)) { IsInEveryLife = true },
+        new("rotate-domain", 5, Has(Feature.Domain), (scene, dice) => scene.Domain!.Owner.RotateAsync(dice)) { IsInEveryLife = true },
         new("attend", 3, Any, (scene, _) => scene.AttendAsync()) { IsInEveryLife = true },
         new("copy-disks", 3, Any, (scene, _) => scene.Mishaps.CopyAsync()),
         new("sign", 4, IsKeyAlone, (scene, dice) => scene.SignAsync(scene.SomeSite(dice), dice)) { IsInEveryLife = true },
