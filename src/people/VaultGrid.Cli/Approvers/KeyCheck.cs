@@ -76,6 +76,8 @@ internal sealed record KeyCheck(bool IsVerified)
             // It could be kept for a freeze that comes later.
             if (told.Items.FirstOrDefault(freeze => new FreezeMark(freeze.Client, freeze.Round) == mark) is not { } standing)
                 return Objected(RefusalCode.StateConflict, $"it can't be approved: it doesn't lift the newest freeze of {mark.Subject}");
+            if (standing.SignedRound is not null && standing.Round > (ulong)run.Now.ToUnixTimeSeconds())
+                return Objected(RefusalCode.StateConflict, $"it can't be approved until you have frozen {mark.Subject} once more");
             doubts.AddRange(KeyActions.Doubts(key.Key, key.Policy, standing));
         }
 

@@ -37,7 +37,7 @@ internal static class ChangeOutput
             return action;
         if (change.Replaces != key.Policy.Hash())
             throw CommandEndedException.Usage(
-                $"{path} is not written for the policy in force",
+                $"another change has ended the one in {path}, or is to come before it",
                 "write that one anew, or leave out --after"
             );
 
