@@ -77,7 +77,10 @@ public sealed class GuardedGridTests(GuardedGridTests.Customers customers) : ICl
             "Approve Reject GetRequest ListRequests ListKeys GetKey AttestNode GetClusterRecords GetNodeState VerifyBackup FreezeKey GetFreezes FindFreezableKeys ListKeyLimits List Get GetEvidence GetSessionKey ListChains ListAccounts FindPayment ListScreenings AddVerdict",
             await OpenAsync("admin/1", RefusalCode.CallerRefused)
         );
-        Assert.Equal("FindFreezableKeys ListAccounts FindPayment", await OpenAsync("admin/9", RefusalCode.CallerRefused, RefusalCode.RequestUnknown));
+        Assert.Equal(
+            "FindFreezableKeys ListAccounts FindPayment",
+            await OpenAsync("admin/9", RefusalCode.CallerRefused, RefusalCode.RequestUnknown)
+        );
         var read = await Site.As("admin/1")
             .GetRequestAsync(RequestDocument.Parse(customers.Filed.Submission.Request.Span).Value.Request.Id, Cancellation);
         Assert.Equal(Site.Policy.ToUtf8(), Assert.Single(read.Value.InForce!).ToArray());
