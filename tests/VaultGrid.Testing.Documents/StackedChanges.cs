@@ -1,5 +1,3 @@
-using VaultGrid.Enclave.Contracts;
-
 namespace VaultGrid.Testing;
 
 /// <summary>

@@ -1,5 +1,4 @@
 using VaultGrid.LocalGrid;
-using VaultGrid.Model;
 
 namespace VaultGrid.Testing;
 

@@ -146,6 +146,40 @@ public sealed class OpenChangeTests(LyingGrid grid, RunningApprover approver) : 
     }
 
     [Fact]
+    public async Task Approvals_that_were_on_their_way_remove_a_payee_who_has_become_the_last_of_a_list()
+    {
+        var key = await CreateAsync("late");
+        await ApproveAsync(await AskAsync(key, "add-payee", new() { ["address"] = Acme, ["list"] = "vip" }), 1, 2);
+        await UntilAsync(key, "done");
+        var signed = await User.ApprovedAsync($"vaultgrid key payee remove late {Acme}");
+        await ApproveAsync(await AskAsync(key, "remove-payee", new() { ["address"] = Other }), 1, 2);
+        await UntilAsync(key, "done", "done");
+
+        await User.RunAsync($"vaultgrid request submit {signed}");
+
+        Assert.Contains("removed the payee", await PayAsync("late", Acme), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Lift_is_not_approved_in_a_round_from_the_future_nor_unseen()
+    {
+        var key = await CreateAsync("foreseen");
+        await approver.CallAsync($"{key}/freeze", new() { ["reason"] = "a leak" });
+        var honest = await User.JsonAsync("vaultgrid key unfreeze foreseen");
+        Relay.Change("GET /clusters/1/freezes/*", told =>
+        {
+            var freeze = told["items"]![0]!;
+            freeze["signedRound"] = freeze["round"]!.DeepClone();
+            freeze["round"] = DateTimeOffset.UtcNow.AddYears(1).ToUnixTimeSeconds();
+        });
+        var kept = await User.JsonAsync("vaultgrid key unfreeze foreseen");
+
+        await User.FailAsync($"vaultgrid approve {IdOf(kept)} --yes --hash {kept["hash"]} {As(2)}", "frozen the key once more");
+        Relay.Change("GET /clusters/1/freezes/*", told => told["items"] = 7);
+        await User.FailAsync($"vaultgrid approve {IdOf(honest)} --yes --hash {honest["hash"]} {As(2)}", "can't be approved");
+    }
+
+    [Fact]
     public async Task Removed_payee_comes_back_by_no_change_that_was_open_but_by_a_new_one()
     {
         var key = await CreateAsync("listed");

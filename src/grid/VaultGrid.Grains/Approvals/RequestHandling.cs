@@ -29,10 +29,10 @@ internal sealed class RequestHandling(
     {
         if (!(await stored.SettleAsync()).Is(out var report, out var refusal))
             return refusal;
-        if (await filing.ClosedAsync(stored, report, cancellationToken) is { } closed)
+        if (await changes.SettleAsync(stored, cancellationToken) is not null)
+            report = stored.Report!;
+        if (!IsRefiledRemoval(stored) && await filing.ClosedAsync(stored, report, cancellationToken) is { } closed)
             return closed;
-        if (await changes.SettleAsync(stored, cancellationToken) is { } ended)
-            return ended;
         if (await changes.CheckBasisAsync(stored.Request, report, cancellationToken) is { } unfounded)
             return unfounded;
         var approved = await gathering.AddAsync(stored, report, [approval], cancellationToken);
@@ -58,6 +58,10 @@ internal sealed class RequestHandling(
         {
             if (!(await filing.FileAsync(stored, command.Submission, cancellationToken)).Is(out var report, out var refusal))
                 return refusal;
+            if (
+                IsRefiledRemoval(stored) && (await gathering.AddAsync(stored, report, command.Approvals, cancellationToken)).Refusal is null
+            )
+                await removals.ActAsync(stored, cancellationToken);
             if (await filing.ClosedAsync(stored, report, cancellationToken) is { } closed)
                 return closed;
 
@@ -125,4 +129,8 @@ internal sealed class RequestHandling(
         var withdrawn = new Refusal(RefusalCode.WalletConflict, $"the request was withdrawn: {why}");
         return await stored.SaveAsync(RequestDecisions.Refuse(report, withdrawn, time.GetUtcNow()));
     }
+
+    // An approval that was on its way when another change came first still counts for the removal.
+    private static bool IsRefiledRemoval(StoredRequest stored) =>
+        stored.Report?.RefiledAs is not null && stored.Request is ChangePolicyRequest { Removes: not [] };
 }

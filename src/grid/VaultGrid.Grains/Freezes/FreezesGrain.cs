@@ -44,10 +44,11 @@ internal sealed class FreezesGrain(
 
     public async Task HearAsync(GivenFreeze freeze, CancellationToken cancellationToken)
     {
+        // A removal could be a replay, so it takes more holders than may lie.
         var heard = freeze.Read();
-        if (kept.State.Covers(heard) || await AdmittingAsync(heard) is not (var cluster, var policy))
+        if (heard.Mark.Payee is not null || kept.State.Covers(heard) || await AdmittingAsync(heard) is not (var cluster, var policy))
             return;
-        if (await CheckCertificateAsync(FreezeCheck.Under(policy, heard).Value) is null)
+        if (await CheckCertificateAsync(FreezeCheck.Under(policy, heard).Value) is null && CheckRound(heard, policy) is null)
             await ChangeAsync(state => state.WithoutLifted(heard.Key, policy).With(heard, cluster, policy, time.GetUtcNow()));
     }
 

@@ -9,7 +9,7 @@ internal static class ChangeContext
     {
         if (request.File.Request.Request is not ChangePolicyRequest change)
             return;
-        foreach (var warning in check.IsVerified ? check.Warnings : [])
+        foreach (var warning in check.IsVerified ? check.Warnings : ["it was not checked against the key's policy in force"])
             report.Field("warning", warning);
         try
         {

@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
-using VaultGrid.Cli.Approvers;
 using VaultGrid.Cli.Requests;
 using VaultGrid.Client;
 using VaultGrid.Model.Certificates;

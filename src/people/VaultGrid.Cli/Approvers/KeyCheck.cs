@@ -11,7 +11,7 @@ internal sealed record KeyCheck(bool IsVerified)
 
     public IReadOnlyList<string> Warnings { get; init; } = [];
 
-    /// <summary>Why it must not be approved. Null also where the key couldn't be verified.</summary>
+    /// <summary>Why it must not be approved. Without one, an unverified request only gets its warning in the terminal.</summary>
     public Refusal? Objection { get; init; }
 
     public Hash256? LiftedKey { get; init; }
@@ -32,7 +32,11 @@ internal sealed record KeyCheck(bool IsVerified)
         }
         catch (CommandEndedException unverified)
         {
-            return Unverified($"it can't be approved until its key and names have been checked against your pins ({unverified.Code})");
+            var why = $"it can't be approved until its key and names have been checked against your pins ({unverified.Code})";
+
+            // Unchecked, a lift could be of any freeze, and nobody would have seen what leaves.
+            var mayLift = request is ChangePolicyRequest && KeyPolicy.Parse(document).Is(out var next, out _) && !next.Lifts.IsEmpty;
+            return mayLift ? Objected(RefusalCode.GridUnverified, why) : Unverified(why);
         }
     }
 
@@ -62,7 +66,7 @@ internal sealed record KeyCheck(bool IsVerified)
         if (!KeyPolicy.Parse(document).Is(out var next, out _) || next.Hash() != change.NextPolicy)
             return check;
         var removed = PayeeRemoval.MarksOf(key.Policy, next);
-        if (!change.Removes.All(mark => removed.Any(due => due.Covers(mark))))
+        if (!change.Removes.All(mark => removed.Any(due => due.Covers(mark))) && !Differences.Between(key.Policy, next).IsEmpty)
             return Objected(RefusalCode.RequestMalformed, "it can't be approved: it removes other payees at once than its policy does");
         return next.Lifts.Since(key.Policy.Lifts).ToList() is [_, ..] lifted ? await OfLiftAsync(run, key, check, lifted) : check;
     }

@@ -19,7 +19,7 @@ internal static partial class Mapping
                     key.KeyId,
                     [.. key.Clusters],
                     key.PolicyDocument,
-                    [.. key.Freezes.Select(ToFreezeStatus)]
+                    ToStatus(new FreezeReports([.. key.Freezes])).Items
                 )),
             ],
             null

@@ -16,12 +16,14 @@ internal sealed class ApprovedRemovals(
     /// <summary>Does nothing for another request, and for too few approvals. It may be repeated.</summary>
     public async Task ActAsync(StoredRequest stored, CancellationToken cancellationToken)
     {
-        if (stored.Get().Value is not { State: RequestState.Open } || stored.Request is not ChangePolicyRequest { Removes: not [] } change)
+        if (stored.Report is null || stored.Request is not ChangePolicyRequest { Removes: not [] } change)
+            return;
+        var line = await LineAsync(stored.Record, cancellationToken);
+        if (RequestDecisions.At(line[0].Report!, time.GetUtcNow()).State != RequestState.Open)
             return;
         if (await policies.InForceAsync(grains, change.Key, stored.Clusters, cancellationToken) is not { } inForce)
             return;
 
-        var line = await LineAsync(stored, cancellationToken);
         var removals = change
             .Removes.Select(mark => PayeeRemoval.Of(change.Key, mark, ApprovalsOf(line)))
             .Where(removal => !removal.Mark.IsEndedBy(inForce) && FreezeCheck.Under(inForce, removal).Refusal is null);
@@ -46,12 +48,19 @@ internal sealed class ApprovedRemovals(
                 .Select(one => new RemovalApproval(one.Request, new Approval(one.Given.Certificate, one.Given.Signature))),
         ];
 
-    // The request, and those that it was filed again for, newest first.
-    private async Task<List<RequestRecord>> LineAsync(StoredRequest stored, CancellationToken cancellationToken)
+    // All requests of one removal, newest first.
+    private async Task<List<RequestRecord>> LineAsync(RequestRecord known, CancellationToken cancellationToken)
     {
-        List<RequestRecord> line = [stored.Record];
-        while (line[^1].Report!.RefiledFrom is { } id && await records.FindAsync(id, cancellationToken) is { Report: not null } earlier)
-            line.Add(await lapsed.RemoveFromAsync(earlier, cancellationToken));
+        List<RequestRecord> line = [await lapsed.RemoveFromAsync(known, cancellationToken)];
+        while (await FindAsync(line[0].Report!.RefiledAs) is { } later)
+            line.Insert(0, later);
+        while (await FindAsync(line[^1].Report!.RefiledFrom) is { } earlier)
+            line.Add(earlier);
         return line;
+
+        async Task<RequestRecord?> FindAsync(RequestId? id) =>
+            id is { } linked && await records.FindAsync(linked, cancellationToken) is { Report: not null } record
+                ? await lapsed.RemoveFromAsync(record, cancellationToken)
+                : null;
     }
 }

@@ -13,7 +13,12 @@ internal sealed class ChangeRefiling(IGrainFactory grains, FiledChangeList filed
             return new Refusal(RefusalCode.PolicySuperseded, "its filer was to execute it");
         if (change.Basis is not { } basis)
             return new Refusal(RefusalCode.PolicySuperseded, "the grid doesn't know the policy that it was written for");
-        if (!PolicyMerge.Rebase(basis, change.Next, change.InForce).Is(out var next, out var refusal))
+        var rebased = PolicyMerge.Rebase(basis, change.Next, change.InForce);
+
+        // A list can't lose its last address, but holders can refuse that payee all the same.
+        if (rebased.Refusal is not null && !change.Request.Removes.IsEmpty)
+            rebased = change.InForce.Following(change.InForce, keepsRequests: true);
+        if (!rebased.Is(out var next, out var refusal))
             return refusal;
 
         var request = RequestDocument.Of(Rewritten(change, next));
@@ -45,7 +50,9 @@ internal sealed class ChangeRefiling(IGrainFactory grains, FiledChangeList filed
             Policy = basis,
             Replaces = basis,
             NextPolicy = next.Hash(),
-            Removes = [.. PayeeRemoval.MarksOf(change.InForce, next).Select(mark => old.Removes.FirstOrDefault(mark.HasSubjectOf, mark))],
+            Removes = old.Removes.IsEmpty
+                ? PayeeRemoval.MarksOf(change.InForce, next)
+                : old.Removes.RemoveAll(mark => mark.IsEndedBy(change.InForce)),
         };
     }
 }

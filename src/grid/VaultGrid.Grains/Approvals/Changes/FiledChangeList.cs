@@ -1,5 +1,3 @@
-using VaultGrid.Grains.Keys;
-
 namespace VaultGrid.Grains.Approvals;
 
 /// <summary>Keeps and reads the list of a key's latest changes.</summary>

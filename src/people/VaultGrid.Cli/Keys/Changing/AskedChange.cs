@@ -20,7 +20,9 @@ internal sealed record AskedChange(RequestStatus Status, ChangePolicyRequest Req
 
     public bool IsOpen => Status.State == "open";
 
-    public string Title => Edit?.Title ?? "Change the policy";
+    public string Title =>
+        Edit?.Title
+        ?? (Request.Removes is [] ? "Change the policy" : $"Stop paying {string.Join(", ", Request.Removes.Select(mark => mark.Payee))}");
 
     /// <summary>A key's changes that are open, and the latest that have ended, oldest first.</summary>
     public static async Task<List<AskedChange>> ListAsync(Invocation run, Hash256 key, KeyPolicy inForce)
