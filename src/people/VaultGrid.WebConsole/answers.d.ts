@@ -1,10 +1,5 @@
 // Generated from ApproverAnswers.cs by `make docs`.
 
-export interface Alternative {
-  requestId: string;
-  hash: string;
-}
-
 export interface ApprovalProgress {
   approved: NamedAdmin[];
   waiting: NamedAdmin[];
@@ -38,6 +33,7 @@ export interface ChangeLine {
   changed: string;
   state: string;
   detail?: string;
+  refiledAs?: string;
   isLost: boolean;
   isRoutine: boolean;
 }
@@ -52,8 +48,6 @@ export interface FiledProposal {
   requestId: string;
   hash: string;
   warnings: string[];
-  follows?: string;
-  alternatives: string[];
 }
 
 export interface FreezeOutcome {
@@ -175,8 +169,6 @@ export interface RequestReading {
   comparedBy?: string[];
   signingKey?: string;
   liftedKey?: string;
-  alternatives: Alternative[];
-  leading?: string;
   permits: string[];
   isApprovable: boolean;
 }

@@ -74,7 +74,7 @@ public sealed class GuardedGridTests(GuardedGridTests.Customers customers) : ICl
         }
 
         Assert.Equal(
-            "Approve Reject GetRequest ListRequests ListKeys GetKey AttestNode GetClusterRecords GetNodeState VerifyBackup FreezeKey GetFreezes FindFreezableKeys ListKeyLimits List Get GetEvidence GetSessionKey ListChains ListAccounts FindPayment ListScreenings AddVerdict",
+            "Approve Reject Withdraw GetRequest ListRequests ListKeys GetKey AttestNode GetClusterRecords GetNodeState VerifyBackup FreezeKey GetFreezes FindFreezableKeys ListKeyLimits List Get GetEvidence GetSessionKey ListChains ListAccounts FindPayment ListScreenings AddVerdict",
             await OpenAsync("admin/1", RefusalCode.CallerRefused)
         );
         Assert.Equal(

@@ -45,8 +45,11 @@ internal sealed class AdminRules(GrainVaultGrid grid, CertificateIdentity admin,
             return (await OwnCertificateAsync(key).ConfigureAwait(false)).Then<TAnswer>(newest => (TAnswer)(object)newest);
         if (await RefusalAsync(arguments).ConfigureAwait(false) is { } denied)
             return denied;
-        if (arguments is not RequestId id || ReferenceEquals(operation, RequestOperations.WithdrawRequest))
+        if (arguments is not RequestId id)
             return await operation.Call(grid, arguments, cancellation).ConfigureAwait(false);
+        if (ReferenceEquals(operation, RequestOperations.WithdrawRequest))
+            return (await FindAsync(id).ConfigureAwait(false)).Refusal
+                ?? await operation.Call(grid, arguments, cancellation).ConfigureAwait(false);
 
         // A key's history is its administrators' to see, whichever policy a request had.
         var own = (await ReadAsync(id).ConfigureAwait(false)).Then<TAnswer>(status => (TAnswer)(object)status);
@@ -64,7 +67,7 @@ internal sealed class AdminRules(GrainVaultGrid grid, CertificateIdentity admin,
             // Revocation lists are public.
             Done => null,
 
-            // Reading it is the check, and only its filer withdraws it.
+            // Reading it is the check.
             RequestId => null,
 
             // The caller has the request already, and nothing is stored or answered unless its policy lists who signed.
