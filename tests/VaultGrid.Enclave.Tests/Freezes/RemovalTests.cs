@@ -46,7 +46,7 @@ public sealed class RemovalTests : IAsyncLifetime
         await _node.AskAsync(new FreezeCall(removal));
         await ChangeAsync(_policy, keepsRequests: false);
 
-        await _node.RefusesAsync(RefusalCode.PolicyRules, Payment(Stolen), "removed the payee");
+        await _node.RefusesAsync(RefusalCode.PolicySuperseded, Payment(Stolen), "removed the payee");
         Assert.IsType<Performed.Signed>(await _node.AskAsync(Payment(Kept)));
         Assert.Equal(removal, Assert.Single((await _node.AskAsync(new FreezesCall())).All));
 

@@ -10,6 +10,48 @@ public sealed class RoutineChangeTests : SimulatedDeskTests
     private const int FirstPayee = 100;
 
     [Fact]
+    public async Task Approved_payment_to_a_payee_whose_removal_was_overtaken_ends_and_holds_no_other_up()
+    {
+        await OpenAsync("evm+treasury");
+        var (site, changes, admins) = (Desk.Estate.Home, Scene.Key.Changes, Desk.Estate.Admins);
+        var (stolen, other) = (Chain.Ledger.StrangerAddress(FirstPayee), Chain.Ledger.StrangerAddress(FirstPayee + 1));
+        await Scene.Key.ChangeRoutinelyAsync(site, policy => RoutineChanges.AddPayees(policy, [new(stolen), new(other)]));
+        await Desk.World.SleepAsync(60);
+        var doomed = await OrderAsync("stolen", stolen);
+        var (basis, holders) = await Scene.Key.DescribeAsync(site);
+        var removal = await changes.FileAsync(basis, RoutineChanges.RemovePayee(basis, stolen, null), holders);
+
+        await OvertakenRemoval.ApproveAsync(Scene, removal, admin: 0);
+        await PolicyChanges.ChangePriceAsync(Scene, site);
+        await Desk.World.SleepAsync(2);
+        await OvertakenRemoval.ApproveAsync(Scene, removal, admin: 1);
+        await admins.ApproveAsync(site, doomed.RequestId!.Value);
+        await Desk.World.SleepAsync(10);
+        await admins.ApproveAsync(site, (await OrderAsync("other", other)).RequestId!.Value);
+        await Desk.World.SleepAsync(60);
+
+        Assert.Equal(PaymentStates.Dropped, await StateAsync("stolen"));
+        Assert.Equal(PaymentStates.Final, await StateAsync("other"));
+
+        Task<PaymentStatus> OrderAsync(string id, string payee) =>
+            Wallet
+                .SendAsync(
+                    "treasury",
+                    new()
+                    {
+                        Id = id,
+                        To = payee,
+                        Amount = "1",
+                    },
+                    VaultSite.Cancellation
+                )
+                .OrSetback();
+
+        async Task<string> StateAsync(string id) =>
+            (await Wallet.GetPaymentAsync("treasury", id, VaultSite.Cancellation).OrSetback()).State;
+    }
+
+    [Fact]
     public async Task Payment_outlives_new_payees_and_prices_and_one_to_a_removed_payee_ends()
     {
         await OpenAsync("evm+treasury");

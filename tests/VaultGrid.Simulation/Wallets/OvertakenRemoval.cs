@@ -38,7 +38,7 @@ internal static class OvertakenRemoval
         await changes.ApproveAsync(removal);
     }
 
-    private static async Task ApproveAsync(Scene scene, RequestId removal, int admin)
+    public static async Task ApproveAsync(Scene scene, RequestId removal, int admin)
     {
         var filed = await scene.Key.Changes.NewestAsync(removal).OrSetback();
         var estate = scene.Estate;

@@ -59,13 +59,17 @@ public sealed record FreezeSet
             : null;
 
     /// <summary>Refuses a signature that benefits a removed payee; <c>policy.rules</c>.</summary>
+    /// <param name="isRequest">True for a request, which ends with <c>policy.superseded</c>, so that its nonce is freed.</param>
     /// <param name="effects">What the signature lets happen; read only where a payee is removed.</param>
-    public Refusal? ForbidsPaying(Func<IEnumerable<Effect>> effects)
+    public Refusal? ForbidsPaying(bool isRequest, Func<IEnumerable<Effect>> effects)
     {
         ArgumentNullException.ThrowIfNull(effects);
         List<string> removed = [.. All.Select(freeze => freeze.Mark.Payee).OfType<string>().Select(RuleNames.MatchKeyOf)];
         return removed.Count > 0 && effects().Any(IsRemoved)
-            ? new Refusal(RefusalCode.PolicyRules, "the key's rules do not permit this: its quorum has removed the payee")
+            ? new Refusal(
+                isRequest ? RefusalCode.PolicySuperseded : RefusalCode.PolicyRules,
+                "the key's rules do not permit this: its quorum has removed the payee"
+            )
             : null;
 
         bool IsRemoved(Effect effect) =>

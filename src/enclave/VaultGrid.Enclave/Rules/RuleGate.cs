@@ -41,7 +41,7 @@ internal sealed class RuleGate(LimitKeeper limits, KeySigner signer, NonceKeeper
         var freezes = context.Coming.Freezes.InForce(key.Hash, key.Policies.Current);
         if (freezes.Forbids(asker.Clients) is { } frozen)
             return frozen;
-        if (freezes.ForbidsPaying(() => reading().Effects) is { } removed)
+        if (freezes.ForbidsPaying(request is not null, () => reading().Effects) is { } removed)
             return removed;
 
         return request?.Request is SignRequest { Keepers: not null }

@@ -44,14 +44,16 @@ internal sealed class FreezeView(
         return (await GetAsync(fresh: true)).OfKey(key).Forbids(clients);
     }
 
-    /// <summary>Refuses a signature for a payee whom the key's quorum has removed; <c>policy.rules</c>.</summary>
+    /// <summary>Refuses a signature for a payee whom the key's quorum has removed.</summary>
     public async ValueTask<Refusal?> CheckPayeesAsync(SignRequest request, ReadOnlyMemory<byte> document)
     {
         if ((await GetAsync(fresh: false)).OfKey(request.Key).All.All(freeze => freeze.Mark.Payee is null))
             return null;
         return (await GetAsync(fresh: true))
             .OfKey(request.Key)
-            .ForbidsPaying(() => RequestReadings.Of(request, document.Span, TokenBook.BuiltIn).SelectMany(reading => reading.Effects));
+            .ForbidsPaying(!OwnCallAnswers.IsOwnCall(request), () =>
+                RequestReadings.Of(request, document.Span, TokenBook.BuiltIn).SelectMany(reading => reading.Effects)
+            );
     }
 
     /// <summary>An early check that signing repeats. Costs no call if the last copy, however old, has no freeze of the key.</summary>

@@ -87,7 +87,10 @@ public sealed record RequestBrief(
             facts.Add(new SummaryLine("open requests", Differences.OpenRequests(next)));
             foreach (var mark in asked.Removes)
                 facts.Add(
-                    new SummaryLine("at once", $"with the quorum's approvals, {mark.Payee} is no longer paid, whichever change comes first")
+                    new SummaryLine(
+                        "at once",
+                        $"with the quorum's approvals, nothing more is signed for {mark.Payee}, whichever change comes first"
+                    )
                 );
             if (context.Status?.State == "open" && context.HasOvertaken(next))
                 warnings.Insert(0, $"another change came first, {GridsWord}, so this one can't take effect: ask for it again");
