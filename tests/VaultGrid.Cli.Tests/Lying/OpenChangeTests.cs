@@ -78,6 +78,17 @@ public sealed class OpenChangeTests(LyingGrid grid, RunningApprover approver) : 
     }
 
     [Fact]
+    public async Task Price_is_not_filed_again_over_a_later_one()
+    {
+        var key = await CreateAsync("corrected");
+        await User.RunAsync("vaultgrid key price corrected ETH 31000 USD --expires 1h");
+
+        await ApproveAsync(await AskAsync(key, "price", Price("3100")), 1, 2);
+
+        await UntilAsync(key, "done", "overtaken");
+    }
+
+    [Fact]
     public async Task Nothing_is_filed_or_approved_on_top_of_a_policy_that_is_not_in_force()
     {
         var key = await CreateAsync("grounded");

@@ -13,6 +13,8 @@ internal sealed class ChangeRefiling(IGrainFactory grains, FiledChangeList filed
             return new Refusal(RefusalCode.PolicySuperseded, "its filer was to execute it");
         if (change.Basis is not { } basis)
             return new Refusal(RefusalCode.PolicySuperseded, "the grid doesn't know the policy that it was written for");
+        if (await IsOutdatedAsync(change, basis, cancellationToken))
+            return new Refusal(RefusalCode.PolicySuperseded, "that change has prices which were asked for later");
         var rebased = PolicyMerge.Rebase(basis, change.Next, change.InForce);
 
         // A list can't lose its last address, but holders can refuse that payee all the same.
@@ -38,6 +40,14 @@ internal sealed class ChangeRefiling(IGrainFactory grains, FiledChangeList filed
             && other.RequestId != report.RequestId
             && (other.Caller, other.Expires, document.Request.Purpose) == (report.Caller, report.Expires, request.Request.Purpose);
     }
+
+    // The expiry tells which was asked for later, since filing again keeps it.
+    private async Task<bool> IsOutdatedAsync(OpenChange change, KeyPolicy basis, CancellationToken cancellationToken) =>
+        PolicyEdit.Between(basis, change.Next) is { Prices: not [], Enrolled: [], Withdrawn: [], Lifted: [] } asked
+        && PolicyEdit.Between(basis, change.InForce)?.Replaces(asked) is true
+        && (await filed.BringingAsync(change.Request.Key, change.InForce.Hash(), cancellationToken)).Exists(winner =>
+            winner.Expires > change.Request.Expires
+        );
 
     // Every site that has the old request writes the same bytes. A removal keeps its marks, so that its approvals count on.
     private static ChangePolicyRequest Rewritten(OpenChange change, KeyPolicy next)

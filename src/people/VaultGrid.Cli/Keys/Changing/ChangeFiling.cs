@@ -34,7 +34,12 @@ internal static class ChangeFiling
     public static async Task<(KeyAction Action, string Purpose)> CombineAsync(Invocation run, KeyTerms key, IReadOnlyList<RequestId> ids)
     {
         var changes = await AskedChange.ListAsync(run, key.Key, key.Policy);
-        var parts = ids.Distinct().Select(id => Find(changes, key, id)).ToList();
+
+        // Of two prices, the one that was asked for later stays.
+        var parts = ids.Distinct()
+            .Select(id => Find(changes, key, id))
+            .OrderBy(part => (part.Request.Expires, changes.IndexOf(part)))
+            .ToList();
         if (parts.Count < 2)
             throw CommandEndedException.Usage("it takes two open changes to combine");
         if (parts.Find(part => !part.IsOpen || part.Request.Replaces != key.Policy.Hash()) is { } ended)

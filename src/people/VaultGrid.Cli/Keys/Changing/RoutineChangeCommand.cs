@@ -30,13 +30,9 @@ internal abstract class RoutineChangeCommand(string name, string description, st
             return await ChangeOutput.FileAsync(run, located.Cluster, key, Change(run, key.Policy), await _request.ReadAsync(run));
         }
 
-        var change = Change(run, key.Policy);
-        return await ChangeOutput.WriteAsync(
-            run,
-            _request,
-            located.Cluster,
-            key,
-            run.Get(_after) is { } earlier ? ChangeOutput.After(run, earlier, key, change) : change
-        );
+        KeyAction change = basis => Change(run, basis)(basis);
+        if (run.Get(_after) is { } earlier)
+            change = ChangeOutput.After(run, earlier, key, change);
+        return await ChangeOutput.WriteAsync(run, _request, located.Cluster, key, change);
     }
 }
