@@ -65,10 +65,14 @@ internal sealed record KeyCheck(bool IsVerified)
         var check = new KeyCheck(IsVerified: true) { Policies = [key.Policy] };
         if (!KeyPolicy.Parse(document).Is(out var next, out _) || next.Hash() != change.NextPolicy)
             return check;
+
+        // The removal of a list's last address is filed again without any difference.
+        var lifted = next.Lifts.Since(key.Policy.Lifts).ToList();
+        var isBare = lifted is [] && Differences.Between(key.Policy, next).IsEmpty;
         var removed = PayeeRemoval.MarksOf(key.Policy, next);
-        if (!change.Removes.All(mark => removed.Any(due => due.Covers(mark))) && !Differences.Between(key.Policy, next).IsEmpty)
+        if (!change.Removes.All(mark => removed.Any(due => due.Covers(mark))) && !isBare)
             return Objected(RefusalCode.RequestMalformed, "it can't be approved: it removes other payees at once than its policy does");
-        return next.Lifts.Since(key.Policy.Lifts).ToList() is [_, ..] lifted ? await OfLiftAsync(run, key, check, lifted) : check;
+        return lifted is [] ? check : await OfLiftAsync(run, key, check, lifted);
     }
 
     private static async Task<KeyCheck> OfLiftAsync(Invocation run, NamedKey key, KeyCheck check, List<FreezeMark> lifted)
@@ -80,9 +84,12 @@ internal sealed record KeyCheck(bool IsVerified)
             // It could be kept for a freeze that comes later.
             if (told.Items.FirstOrDefault(freeze => new FreezeMark(freeze.Client, freeze.Round) == mark) is not { } standing)
                 return Objected(RefusalCode.StateConflict, $"it can't be approved: it doesn't lift the newest freeze of {mark.Subject}");
-            if (standing.SignedRound is not null && standing.Round > (ulong)run.Now.ToUnixTimeSeconds())
+
+            // The freeze of a removed administrator can't be verified either, but a round from the future would end later ones.
+            var doubted = KeyActions.Doubts(key.Key, key.Policy, standing).ToList();
+            if ((standing.SignedRound is not null || doubted is not []) && standing.Round > (ulong)run.Now.ToUnixTimeSeconds())
                 return Objected(RefusalCode.StateConflict, $"it can't be approved until you have frozen {mark.Subject} once more");
-            doubts.AddRange(KeyActions.Doubts(key.Key, key.Policy, standing));
+            doubts.AddRange(doubted);
         }
 
         return check with
