@@ -70,7 +70,7 @@ public sealed partial class ParameterGuardTests(RelayFixture fixture) : IClassFi
         isQuery
             ? name is "type" or "account" or "reference" or "address" or "case"
                 || (name == "state" && path.Split('/').Any(step => step is "wallet" or "screenings"))
-            : name is "batch" or "cursor" or "webhook";
+            : name is "batch" or "cursor" or "webhook" || path.StartsWith("/v1/freezable-keys/", StringComparison.Ordinal);
 
     private static string Good(string name, string path) =>
         name switch

@@ -5,6 +5,8 @@ public sealed class JointPolicyTests(HolderSite site) : IClassFixture<HolderSite
 {
     private const SigningAlgorithm Bitcoin = SigningAlgorithm.BitcoinTransaction;
 
+    private TestNode Second => site.Shared["1/2"];
+
     [Fact]
     public async Task Away_and_new_holders_verify_a_shared_key_across_gaps()
     {
@@ -14,14 +16,20 @@ public sealed class JointPolicyTests(HolderSite site) : IClassFixture<HolderSite
             policy = await ChangeAsync(key, policy, policy.NextWithBook(Bitcoin) with { Quorum = i < 4 ? 2 : 1 });
         var evidence = await site.Holder.AskAsync(new DescribeKeyCall(key.Key));
         Assert.Equal(4, evidence.Changes.Count);
+        var vouch = new VouchCall(key.Key, key.Certified.Version.Hash(), policy.Hash());
+        var voucher = new PolicyVoucher(
+            key.Certified.Version,
+            vouch.Policy,
+            [await site.Holder.AskAsync(vouch), await Second.AskAsync(vouch)]
+        );
 
         foreach (var node in (TestNode[])[site.Away, site.Outsider])
         {
-            // What a lying holder would show: a policy of a quorum that the key's administrators never handed over to.
-            var unproven = evidence with { Changes = [.. evidence.Changes.TakeLast(2)] };
-            await node.RefusesAsync(RefusalCode.StateStale, new LearnVersionCall(key.Certified, unproven, default, []), "another quorum");
+            // One holder can show as much for policies that were never in force.
+            var told = new LearnVersionCall(key.Certified, evidence, default, []);
+            await node.RefusesAsync(RefusalCode.StateStale, told, "only a voucher");
 
-            await node.AskAsync(new LearnVersionCall(key.Certified, evidence, default, []));
+            await node.AskAsync(told with { Voucher = voucher });
             site.Shared.Enclaves.Restart(node.Id.ToString());
             Assert.Equal(policy.Hash(), site.Shared[node.Id].Inside.Key(key.Key).Policies.CurrentHash);
         }
@@ -50,7 +58,9 @@ public sealed class JointPolicyTests(HolderSite site) : IClassFixture<HolderSite
 
     private async Task<KeyPolicy> ChangeAsync(TestCeremony key, KeyPolicy from, KeyPolicy to)
     {
-        await site.Holder.AskAsync(Change(key, from, to));
+        var change = Change(key, from, to);
+        await site.Holder.AskAsync(change);
+        await Second.AskAsync(change);
         return to;
     }
 }
