@@ -32,15 +32,15 @@ public sealed class FreezeLieTests(LyingGrid grid) : LyingGridTest(grid)
     [Fact]
     public async Task Approved_lift_in_a_file_does_not_end_the_next_freeze()
     {
-        await User.EnactAsync($"vaultgrid key create twice --custody shared --scheme ed25519 --holders 1/1,1/2,1/3 {GridUser.Admins}");
-        var freeze = Freeze.Replace("worst-day", "twice", StringComparison.Ordinal);
+        await User.EnactAsync($"vaultgrid key create refrozen --custody shared --scheme ed25519 --holders 1/1,1/2,1/3 {GridUser.Admins}");
+        var freeze = Freeze.Replace("worst-day", "refrozen", StringComparison.Ordinal);
         await User.RunAsync(freeze);
-        var lift = await User.ApprovedAsync("vaultgrid key unfreeze twice");
+        var lift = await User.ApprovedAsync("vaultgrid key unfreeze refrozen");
 
         await User.RunAsync(freeze.Replace("a leak", "a break-in", StringComparison.Ordinal));
         _ = await User.TryAsync($"vaultgrid request execute {lift}");
 
-        var standing = Assert.Single((await User.JsonAsync("vaultgrid key show twice"))["freezes"]!.AsArray())!;
+        var standing = Assert.Single((await User.JsonAsync("vaultgrid key show refrozen"))["freezes"]!.AsArray())!;
         Assert.Equal("a break-in", (string?)standing["reason"]);
         Assert.Null(standing["signedRound"]);
         Assert.Empty(standing["lacking"]!.AsArray());

@@ -123,7 +123,7 @@ public sealed class OpenChangeTests(LyingGrid grid, RunningApprover approver) : 
         await UntilAsync(key, "done", "overtaken");
         Assert.Contains(
             "policy.superseded",
-            (await User.TryAsync("vaultgrid request submit loose.json --approval loose.1")).Error,
+            (await User.TryAsync("vaultgrid request submit loose.json --approval loose.1 --json")).Output,
             StringComparison.Ordinal
         );
     }
