@@ -184,6 +184,9 @@ internal sealed class CallSeeds
             var vouch = new VouchCall(made.Key, made.Certified.Version.Hash(), HolderSite.PolicyOf(made).Hash());
             var voucher = new PolicyVoucher(made.Certified.Version, vouch.Policy, [await shared["1/1"].AskAsync(vouch)]);
             await shared["2/2"].AskAsync(new LearnVersionCall(made.Certified, made.Evidence, default, []) { Voucher = voucher });
+            var vouched = new WireWriter();
+            PolicyVoucher.WriteLast(vouched, voucher);
+            seeds.Add(new DescribeShareCall(made.Key), vouched.ToArray());
             var input = VaultGrid.Protocols.Dise.DiseInput.Of("desk"u8, made.Key).Value;
             seeds.Add(new DescribeShareCall(made.Key), QuorumCertificate.Of(made.Key, []).ToBytes());
             seeds.Add(new DescribeShareCall(made.Key), new WireWriter().U8(1).Bytes(input.ToBytes()).Bytes(new byte[60]).ToArray());

@@ -24,8 +24,7 @@ public sealed record PolicyVoucher(KeyVersion Version, Hash256 Policy, IReadOnly
     public static void WriteLast(WireWriter writer, PolicyVoucher? voucher)
     {
         ArgumentNullException.ThrowIfNull(writer);
-        if (voucher is not null)
-            writer.Bytes(voucher.Version.ToBytes()).Hash(voucher.Policy).List(voucher.Proofs, (to, proof) => to.Bytes(proof.Span));
+        voucher?.Write(writer);
     }
 
     /// <summary>Reads what <see cref="WriteLast"/> wrote. Nothing is verified.</summary>
@@ -38,4 +37,6 @@ public sealed record PolicyVoucher(KeyVersion Version, Hash256 Policy, IReadOnly
             reader.Hash(),
             reader.List(HolderSet.Limit, (ref WireReader from) => from.Memory(ProofLimit))
         );
+
+    private void Write(WireWriter writer) => writer.Bytes(Version.ToBytes()).Hash(Policy).List(Proofs, (to, proof) => to.Bytes(proof.Span));
 }

@@ -41,7 +41,7 @@ internal sealed class StoreSections
         /// <summary><c>TallyBook</c>, a section of <c>Rules/</c>.</summary>
         Tallies = 9,
 
-        /// <summary><c>FreezeBook</c>, a section of <c>Freezes/</c>.</summary>
+        /// <summary><see cref="FreezeBook"/>.</summary>
         Freezes = 12,
     }
 

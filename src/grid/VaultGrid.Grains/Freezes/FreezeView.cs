@@ -51,7 +51,7 @@ internal sealed class FreezeView(
             return null;
         return (await GetAsync(fresh: true))
             .OfKey(request.Key)
-            .ForbidsPaying(!OwnCallAnswers.IsOwnCall(request), () =>
+            .ForbidsPaying(request.Policy != default, () =>
                 RequestReadings.Of(request, document.Span, TokenBook.BuiltIn).SelectMany(reading => reading.Effects)
             );
     }
