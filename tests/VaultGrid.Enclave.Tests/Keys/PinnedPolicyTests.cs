@@ -40,6 +40,20 @@ public sealed class PinnedPolicyTests : IAsyncDisposable
         Assert.Equal(new DocumentPin(1, First.Hash()), Pinned);
     }
 
+    [Theory, InlineData(3, 1), InlineData(5, 2)]
+    public async Task Liars_pin_no_deletion(int holders, int faulty)
+    {
+        await StartAsync(holders, faulty);
+        var next = First.Next();
+        var request = RequestDocument.Parse((await ChangeAsync(next, Nodes(1, holders))).Request.Span).Value;
+        foreach (var liar in Nodes(1, faulty))
+            _shown.NodeLies[liar] = stated => new StatedKey(stated.Birth, KeyStanding.Deleted);
+
+        _ = await _verifier.ConfirmAsync(request, SiteVerifierTests.Done(request) with { Document = next.ToUtf8() }, Cancellation);
+
+        Assert.False(_verifier.Pins.Current.For(Home[0]).Keys.Single().Deleted);
+    }
+
     [Fact]
     public async Task Liar_gives_the_pinned_policy_no_higher_number()
     {

@@ -163,7 +163,7 @@ public sealed record DevicePin(NodeId Node, Hash256 Key, bool Member);
 /// <param name="Kind">Its kind, such as <c>bip32</c>.</param>
 /// <param name="Key">The hash of its creation record.</param>
 /// <param name="Policy">Its newest policy.</param>
-/// <param name="Deleted">True once a member has stated its deletion.</param>
+/// <param name="Deleted">True once its deletion is verified.</param>
 public sealed record KeyPin(KeyId Name, string Kind, Hash256 Key, DocumentPin? Policy = null, bool Deleted = false);
 
 /// <summary>A wallet account that a client has seen. No enclave knows accounts by name, so the first address counts.</summary>

@@ -19,11 +19,13 @@ internal sealed class HolderAgreement(GridPins pins, ClusterId home)
     public IEnumerable<ClusterId> SiteClusters =>
         pins.Current.Clusters.Select(pinned => pinned.Cluster).Where(cluster => pins.Current.CountSites([home, cluster]) == 1);
 
-    /// <summary>True where one member's word would decide a shared key's policy: neither pin nor creation record names it.</summary>
+    /// <summary>True where one member's word would decide a shared key's deletion, or a policy that the client doesn't know.</summary>
     public static bool IsNeeded(StatedKey key, KeyPin? pin)
     {
         var stated = new DocumentPin(key.PolicyNumber, key.Policy);
-        return key.Birth.Kind.IsShared() && key.Standing != KeyStanding.Deleted && stated != (pin?.Policy ?? new(1, key.Birth.Policy));
+        var isNews =
+            key.Standing == KeyStanding.Deleted ? pin is not { Deleted: true } : stated != (pin?.Policy ?? new(1, key.Birth.Policy));
+        return key.Birth.Kind.IsShared() && isNews;
     }
 
     /// <summary>Takes a member's verified statement, or why there is none.</summary>
@@ -35,12 +37,13 @@ internal sealed class HolderAgreement(GridPins pins, ClusterId home)
             _maySayMore |= refusal.Code.IsRetriable();
     }
 
-    public bool AgreeOnAny() => _said.Values.Any(state => state.Key is { Standing: KeyStanding.Held } key && Agree(key));
+    public bool AgreeOnAny() =>
+        _said.Values.Any(state => state.Key is { Standing: KeyStanding.Held or KeyStanding.Deleted } key && Agree(key));
 
-    /// <summary>True where enough holders state the policy that this statement has.</summary>
+    /// <summary>True where enough holders state the policy or deletion that this statement has.</summary>
     public bool Agree(StatedKey key)
     {
-        List<NodeId> agreeing = [.. _said.Values.Where(state => HasPolicyOf(state, key) && MaySpeak(state)).Select(state => state.Node)];
+        List<NodeId> agreeing = [.. _said.Values.Where(state => StatesSame(state, key) && MaySpeak(state)).Select(state => state.Node)];
         if (agreeing.Count < Math.Max(2, key.Needed))
             return false;
 
@@ -53,13 +56,16 @@ internal sealed class HolderAgreement(GridPins pins, ClusterId home)
 
     public Refusal TooFew(StatedKey key)
     {
-        var few = $"too few holders of '{key.Birth.KeyId}' state policy {key.PolicyNumber}, which isn't pinned";
+        var news = key.Standing == KeyStanding.Deleted ? "its deletion" : $"policy {key.PolicyNumber}";
+        var few = $"too few holders of '{key.Birth.KeyId}' state {news}, which isn't pinned";
         return _maySayMore ? new Refusal(RefusalCode.GridUnavailable, $"{few}: others don't answer") : Unverified.Because(few);
     }
 
-    private static bool HasPolicyOf(StateStatement state, StatedKey key) =>
-        state.Key is { Standing: KeyStanding.Held or KeyStanding.Missing } stated
-        && (stated.Policy, stated.PolicyNumber) == (key.Policy, key.PolicyNumber);
+    private static bool StatesSame(StateStatement state, StatedKey key) =>
+        key.Standing == KeyStanding.Deleted
+            ? state.Key is { Standing: KeyStanding.Deleted }
+            : state.Key is { Standing: KeyStanding.Held or KeyStanding.Missing } stated
+                && (stated.Policy, stated.PolicyNumber) == (key.Policy, key.PolicyNumber);
 
     // A cluster under other administrators could name any number of devices.
     private bool MaySpeak(StateStatement state) =>
