@@ -93,8 +93,9 @@ conformance: ## test the wallet against your development node: EVM=URL, or BITCO
 	@eng/setup $(if $(EVM)$(BITCOIN),quick,test)
 	@eng/conformance
 
-simulate: setup ## run lives of a grid under a simulated clock: the listed ones, SEEDS=N new ones, or VAULTGRID_SEED=… again
+simulate: setup ## run lives of a grid under a simulated clock: the listed ones and former failures, SEEDS=N new ones, or VAULTGRID_SEED=… again
 	@eng/simulate $(if $(SEEDS),--seeds $(SEEDS))
+	@$(if $(SEEDS)$(VAULTGRID_SEED),,eng/simulate --former)
 
 ROUNDS ?= 200
 HOURS ?= 1
