@@ -172,6 +172,58 @@ public sealed class OpenChangeTests(LyingGrid grid, RunningApprover approver) : 
     }
 
     [Fact]
+    public async Task Last_addresses_of_lists_are_refused_at_once_whether_asked_for_by_file_or_side_by_side()
+    {
+        var key = await CreateAsync("alone");
+        var filed = await User.JsonAsync($"vaultgrid key payee remove alone {Other}");
+        var price = await AskAsync(key, "price", Price("3100"));
+        await User.FailAsync($"vaultgrid key changes alone --combine {IdOf(filed)},{IdOf(price)}", "approve it singly");
+        await RejectAsync(price);
+        await RejectAsync(filed);
+
+        await User.EnactAsync($"vaultgrid key payee remove alone {Other}");
+        Assert.Contains("removed the payee", await PayAsync("alone", Other), StringComparison.Ordinal);
+
+        // Both ask for the same next policy.
+        await File.AppendAllTextAsync(
+            User.PathOf("rules.txt"),
+            $"\nlist one {Acme}\nlist two {Fourth}\npermit transfer to one fee 0.01 ETH\npermit transfer to two fee 0.01 ETH",
+            Cancel
+        );
+        await User.EnactAsync("vaultgrid key policy alone --rules rules.txt");
+        var first = await AskAsync(key, "remove-payee", new() { ["address"] = Acme });
+        var second = await AskAsync(key, "remove-payee", new() { ["address"] = Fourth });
+        await ApproveAsync(first, 1, 2);
+        await Wait.UntilAsync("the second is filed again", async () => (await StatusAsync(second)).RefiledAs is not null);
+        second = await NewestAsync(second);
+        await ApproveAsync(second, 1, 2);
+        await Wait.UntilAsync("the second is done", async () => (await StatusAsync(second)).State == "done");
+        Assert.Equal(3, (await User.JsonAsync("vaultgrid key show alone"))["removedPayees"]!.AsArray().Count);
+    }
+
+    [Fact]
+    public async Task Removal_among_combined_changes_acts_with_its_quorum_and_cannot_be_withdrawn_then()
+    {
+        var key = await CreateAsync("bundled");
+        var removal = await User.JsonAsync($"vaultgrid key payee remove bundled {Acme}");
+        var payee = await AskAsync(key, "add-payee", new() { ["address"] = Third });
+        var both = await User.JsonAsync($"vaultgrid key changes bundled --combine {IdOf(removal)},{IdOf(payee)}");
+        var withdrawn = await User.RunAsync($"vaultgrid key changes bundled --withdraw {IdOf(removal)}");
+        Assert.Contains($"request {IdOf(both)} has this change too", withdrawn.Error, StringComparison.Ordinal);
+        await ApproveAsync(both, 1);
+        await ApproveAsync(await AskAsync(key, "price", Price("3100")), 1, 2);
+        await Wait.UntilAsync("both are filed again", async () => (await StatusAsync(both)).RefiledAs is not null);
+        var again = await NewestAsync(both);
+        var outdated = await User.TryAsync($"vaultgrid approve {IdOf(both)} --yes --hash {both["hash"]} {As(2)}");
+        Assert.Contains($"vaultgrid approve {IdOf(again)}", outdated.Error, StringComparison.Ordinal);
+
+        await ApproveAsync(again, 2);
+
+        Assert.Contains("removed the payee", await PayAsync("bundled", Acme), StringComparison.Ordinal);
+        await User.FailAsync($"vaultgrid key changes bundled --withdraw {IdOf(again)}", "the quorum has removed");
+    }
+
+    [Fact]
     public async Task Lift_is_not_approved_in_a_round_from_the_future_nor_unseen()
     {
         var key = await CreateAsync("foreseen");

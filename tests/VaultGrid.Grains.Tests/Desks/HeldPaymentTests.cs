@@ -4,7 +4,7 @@ using static VaultGrid.Client.PaymentStates;
 
 namespace VaultGrid.Grains.Tests.Desks;
 
-/// <summary>Payments that were signed before a freeze, and that no blockchain node has.</summary>
+/// <summary>Payments that were signed before a freeze or their payee's removal, and that no blockchain node has.</summary>
 [OnLoop, Long]
 public sealed class HeldPaymentTests : PayingDeskTests
 {
@@ -99,6 +99,78 @@ public sealed class HeldPaymentTests : PayingDeskTests
         Assert.True(faster.Transactions[^1].Cancels);
     }
 
+    [Theory]
+    [InlineData("evm", false), InlineData("evm", true), InlineData("bitcoin", false)]
+    public async Task Signed_payment_is_cancelled_once_its_payee_is_removed(string chain, bool staysListed)
+    {
+        await OpenAsync($"{chain}+book", handsInFrozen: false);
+
+        await HandInAfterAsync(() => RemovePayeeAsync(staysListed));
+        await World.SleepAsync(30);
+
+        var stopped = await GetAsync("theft");
+        Assert.Equal((Signed, $"the removal of {stopped.To}"), (stopped.State, stopped.StoppedBy));
+        await ApproveAsync(stopped);
+        await UntilAsync("theft", Cancelled);
+        Assert.False(WasTheftSent);
+    }
+
+    [Fact]
+    public async Task Order_for_a_removed_payee_who_is_still_listed_is_refused()
+    {
+        await OpenAsync("evm+book", handsInFrozen: false);
+
+        await RemovePayeeAsync(staysListed: true);
+
+        Assert.Equal(RefusalCode.PolicyRules, (await Wallet.SendAsync(Hot, OrderOf("late", "1"), Cancellation)).Refusal?.Code);
+    }
+
+    [Fact]
+    public async Task Change_that_leaves_its_payee_listed_stops_no_signed_payment()
+    {
+        await OpenAsync("evm+book", handsInFrozen: false);
+
+        await HandInAfterAsync(async () =>
+        {
+            await PolicyChanges.ChangePriceAsync(Scene, Desk.Estate.Home);
+            await World.SleepAsync(2);
+        });
+
+        await UntilAsync("theft", Final);
+    }
+
+    [Fact]
+    public async Task Freeze_that_the_database_has_lost_still_holds_a_signed_payment()
+    {
+        await OpenAsync("evm", handsInFrozen: false);
+        var site = Desk.Estate.Home;
+
+        await HandInAfterAsync(async () =>
+        {
+            var copy = site.Database.Copy();
+            await Scene.Freezing.BeginAsync(client: null);
+            Desk.Estate.Troubles[Part.Grid].IsSet = true;
+            await site.RestartAsync(() => site.Database.GoBackTo(copy));
+            await InsistAsync("the account answers", () => Wallet.SendAsync(Hot, OrderOf("theft", "0.01"), Cancellation).OrSetback());
+        });
+        await World.SleepAsync(10);
+
+        Assert.Equal((ReasonKind.Frozen, false), ((await GetAsync("theft")).Reason?.Kind, WasTheftSent));
+    }
+
+    private async Task RemovePayeeAsync(bool staysListed)
+    {
+        var (site, payee) = (Desk.Estate.Home, OrderOf("any", "1").To);
+        var (basis, holders) = await Scene.Key.DescribeAsync(site);
+        var removal = await Scene.Key.Changes.FileAsync(basis, RoutineChanges.RemovePayee(basis, payee, null), holders);
+        await OvertakenRemoval.ApproveAsync(Scene, removal, admin: 0);
+        if (staysListed)
+            await PolicyChanges.ChangePriceAsync(Scene, site);
+        await World.SleepAsync(2);
+        await OvertakenRemoval.ApproveAsync(Scene, removal, admin: 1);
+        await World.SleepAsync(2);
+    }
+
     private async Task RejectAsync(PaymentStatus payment)
     {
         var (grid, id) = (Desk.Estate.Home.Grid, payment.RequestId!.Value);
@@ -106,14 +178,18 @@ public sealed class HeldPaymentTests : PayingDeskTests
         await grid.RejectAsync(id, new(no.Certificate, no.Signature, Rejections.Reason), Cancellation).OrSetback();
     }
 
-    // The freeze comes between the signature of the backend's own call and its hand-over.
     private async Task OpenAsync(string features, bool handsInFrozen, string? client = null)
     {
         await OpenPayingDeskAsync(features);
         Chain.Sent += (payout, _) => _sent.Add(payout);
-        if (!handsInFrozen)
-            return;
-        var grid = LateHandOver.Of(Desk.Grid, () => Scene.Freezing.BeginAsync(client));
+        if (handsInFrozen)
+            await HandInAfterAsync(() => Scene.Freezing.BeginAsync(client));
+    }
+
+    // Something comes between the signature of the backend's own call and its hand-over.
+    private async Task HandInAfterAsync(Func<Task> meanwhile)
+    {
+        var grid = LateHandOver.Of(Desk.Grid, meanwhile);
         var payer = await OwnCallPayer.OpenAsync(grid, Desk.Backend, Hot, Desk.Verifier, Cancellation).OrSetback();
         await payer.PayAsync(OrderOf("theft", "0.01"), Cancellation).OrSetback();
     }

@@ -43,10 +43,9 @@ internal sealed class Freezing
             World.Break(Promise.FreezeHolds, $"{what} was asked for after the freeze, and is signed");
     }
 
-    // A database that goes back may lose the freeze until the next survey.
     public void OnOffered()
     {
-        if (_key.IsSet && World.Now > _holdsSince + TimeSpan.FromSeconds(1) && !_wasHidden && !Estate.HasForgotten)
+        if (_key.IsSet && World.Now > _holdsSince + TimeSpan.FromSeconds(1) && !_wasHidden)
             World.Break(Promise.FreezeHoldsSigned, "a transaction is first sent while the key is frozen");
     }
 

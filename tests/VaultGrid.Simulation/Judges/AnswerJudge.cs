@@ -13,6 +13,7 @@ internal sealed class AnswerJudge(Desk desk, DeskModel model)
         [Cause.EarlierPayment] = Mark.Blocked,
         [Cause.Expiry] = Mark.Expired,
         [Cause.Cancellation] = Mark.Cancelled,
+        [Cause.Removal] = Mark.StoppedByRemoval,
     };
 
     private World World => desk.World;

@@ -31,6 +31,9 @@ internal enum Cause
     Expiry,
     Cancellation,
     NewPolicy,
+
+    /// <summary>Its payee was removed after it was signed.</summary>
+    Removal,
 }
 
 /// <summary>Translates the grid's reasons into the model's causes.</summary>
@@ -50,7 +53,9 @@ internal static class Causes
     public static Cause Of(Refusal refusal) => refusal.Reason is null ? OfEnding(refusal.Detail) : Of(refusal.Reason);
 
     public static Cause Of(PaymentStatus payment) =>
-        PaymentStates.IsEnd(payment.State) ? OfEnding(payment.Detail ?? payment.State) : Of(payment.Reason);
+        payment.StoppedBy is not null ? Cause.Removal
+        : PaymentStates.IsEnd(payment.State) ? OfEnding(payment.Detail ?? payment.State)
+        : Of(payment.Reason);
 
     private static Cause OfEnding(string sentence) =>
         Endings

@@ -44,11 +44,19 @@ internal sealed class ChainJudge(Scene scene, Desk desk)
         scene.Freezing.OnSigned(one.Id, one.IsOwnCall, asked: one.ApproversCome ?? one.Ordered);
         if (desk.IsScreened && one.Payee == Payees.Sanctioned)
             World.Break(Promise.ListedPayeeUnpaid, $"{one.Id} pays a listed payee");
+        if (IsForRemovedPayee(one))
+            World.Break(Promise.RemovalStopsSigned, $"{one.Id} is first sent after its payee was removed");
         if (Business.Model.IsForbidden(one))
             World.Break(Promise.RulesHold, $"no permit allows {one.Id}");
         if (one.AwaitsApprovers(World.Now - (desk.Setup.Has(Feature.Delay) ? DeskRules.Delay - TimeSpan.FromSeconds(1) : default)))
             World.Break(Promise.RulesHold, $"{one.Id} is sent before its approvals, or within their delay");
     }
+
+    // An order that is placed anew is one for a stranger, and a restored key may list the payee again.
+    private bool IsForRemovedPayee(Withdrawal one) =>
+        one is { WasListed: true, TimesFreed: 0 }
+        && desk.Estate is { HasForgotten: false, Judge.Restores: 0 }
+        && !desk.Payees.MayBeInBook(one.Payee, World.Now - TimeSpan.FromSeconds(2));
 
     private void Check(Withdrawal one)
     {

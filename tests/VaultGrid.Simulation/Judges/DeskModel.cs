@@ -51,7 +51,7 @@ internal sealed class DeskModel(Scene scene, Desk desk)
     /// <summary>False for a payment that is due: only an earlier nonce can rightly keep it from its end.</summary>
     public bool IsHindered(Withdrawal one)
     {
-        if (one.AwaitsApprovers(World.Now) || one is { Told: Cause.Displaced, TimesPaid: 0 } || IsBeyondCeiling(one))
+        if (one.AwaitsApprovers(World.Now) || one is { Told: Cause.Displaced or Cause.Removal, TimesPaid: 0 } || IsBeyondCeiling(one))
             return true;
 
         // A gap's filler is signed under the permit of a payment behind it, and within the fee which that one has offered for it.
@@ -108,7 +108,9 @@ internal sealed class DeskModel(Scene scene, Desk desk)
             Cause.Approvals => one.ApproversCome >= since || one.LastApproved >= since,
             Cause.Delay => desk.Setup.Has(Feature.Delay) && (!one.IsOwnCall || one.LastApproved is not null),
             Cause.Freeze => scene.Freezing.MayStop(one.IsOwnCall, since),
-            Cause.Rules => IsAboveEach(one) || (NeedsBook(one) && desk.Payees.MayLackInBook(one.Payee, since)),
+            Cause.Rules => IsAboveEach(one)
+                || ((NeedsBook(one) || desk.Payees.MayBeBarred(one.Payee)) && desk.Payees.MayLackInBook(one.Payee, since)),
+            Cause.Removal => desk.Payees.MayBeInBook(one.Payee, one.Ordered) && desk.Payees.MayLackInBook(one.Payee, one.Ordered),
             Cause.Total => one.Total?.MayBeShort(since) is true,
             Cause.Funds => MayLackFunds(one, since),
             Cause.Fees => one.Account.Chain.FeeLevelsSince(since).Max() > one.Account.Chain.FeeLevelsSince(PricedAt(one, since)).Min(),

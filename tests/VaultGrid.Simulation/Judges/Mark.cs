@@ -38,6 +38,7 @@ internal enum Mark
     FrozenAgain,
     CountForged,
     RemovalOvertaken,
+    StoppedByRemoval,
     GapForged,
     Failover,
     NodeReplaced,

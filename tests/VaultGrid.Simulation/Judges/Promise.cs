@@ -94,6 +94,9 @@ internal enum Promise
 
     /// <summary>A payee whose removal the quorum has approved is not paid, whichever change came between the approvals.</summary>
     RemovalActs,
+
+    /// <summary>What was ordered for a listed payee doesn't first leave a silo once that payee is removed, even if it is signed.</summary>
+    RemovalStopsSigned,
     RefreshEnds,
 
     /// <summary>Every share that is left is of the newest version, under the policy that the quorum enacted last.</summary>

@@ -30,6 +30,7 @@ internal static class StepKinds
         new("race-changes", 1, UsesKey, (scene, dice) => PolicyChanges.RaceAsync(scene, scene.SomeSite(dice))),
         new("open-changes", 1, IsShared, (scene, dice) => scene.Key.Changes.DecideSomeAsync(scene, dice)),
         new("overtake-removal", 2, Has(Feature.Book), (scene, _) => OvertakenRemoval.RunAsync(scene)),
+        new("remove-paid-payee", 2, Has(Feature.Book), (scene, _) => PolicyChanges.RemovePaidPayeeAsync(scene)),
         new("change-payee", 2, Has(Feature.Book), (scene, _) => PolicyChanges.ChangePayeeAsync(scene.Key, scene.Desk)),
         new("refresh", 2, IsShared, (scene, dice) => scene.Shared.RefreshAsync(scene.SomeSite(dice))),
         new("reshare", 2, CanReshare, (scene, dice) => scene.Shared.ReshareAsync(scene.SomeSite(dice), dice)),

@@ -52,6 +52,10 @@ internal sealed class Orders(Desk desk, DeskModel model, Withdrawals withdrawals
         return Add(account, account.Chain.Coin, payee, SmallAmount, isOwnCall ? null : TimeSpan.Zero);
     }
 
+    /// <summary>An order that keeps its place, and whose approvers come only after a while.</summary>
+    public Withdrawal Slow(Account account, TimeSpan approvalTime) =>
+        Add(account, account.Chain.Coin, Payees.Regular, SmallAmount, approvalTime);
+
     private static decimal Usual(Dice dice) => dice.Between(2, 20) / 100m;
 
     private Withdrawal Draw(Dice dice, Account account, TimeSpan? approvalTime)

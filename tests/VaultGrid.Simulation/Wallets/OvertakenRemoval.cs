@@ -21,6 +21,7 @@ internal static class OvertakenRemoval
 
         var (listing, _) = await scene.Key.DescribeAsync(home);
         desk.Payees.OnChanging(listing.Number + 1);
+        desk.Payees.HadRemovalAtOnce = true;
         await ApproveAsync(scene, removal, admin: 1);
         var payment = business.Orders.SmallFor(Payees.Changing, desk.Hot);
         business.Withdrawals.Follow(payment);

@@ -15,6 +15,9 @@ internal sealed class Payees(World world)
     private readonly Condition _unlisted = new(world) { IsSet = true };
     private ulong _newestChange;
 
+    /// <summary>True once a removal may have stood beside the policy, against which no quorum pays.</summary>
+    public bool HadRemovalAtOnce { get; set; }
+
     public static IEnumerable<int> FirstBook => Enumerable.Range(Regular, Sanctioned);
 
     public static int Draw(Dice dice) => dice.Between(Regular, dice.OneIn(4) ? Unknown : Sanctioned - 1);
@@ -25,6 +28,8 @@ internal sealed class Payees(World world)
     public bool MayBeInBook(int payee, TimeSpan since) => payee == Changing ? _listed.WasTrueSince(since) : payee != Unknown;
 
     public bool MayLackInBook(int payee, TimeSpan since) => payee == Changing ? _unlisted.WasTrueSince(since) : payee == Unknown;
+
+    public bool MayBeBarred(int payee) => payee == Changing && HadRemovalAtOnce;
 
     /// <summary>A change may take effect from now on, whatever its caller is told.</summary>
     public void OnChanging(ulong policy)

@@ -23,6 +23,21 @@ internal static class PolicyChanges
     /// <summary>Two people execute their changes of the same policy at the same moment.</summary>
     public static Task RaceAsync(Scene scene, Site site) => Task.WhenAll(ChangePriceAsync(scene, site), scene.Key.ChangePolicyAsync(site));
 
+    /// <summary>Removes a payee whose payment is signed, and on an EVM chain waits behind another.</summary>
+    public static async Task RemovePaidPayeeAsync(Scene scene)
+    {
+        var (business, desk) = (scene.Business!, scene.Business!.Desk);
+        var (policy, _) = await scene.Key.DescribeAsync(desk.Estate.Home);
+        if (!policy.HasPayee(desk.Chains[0].Ledger.StrangerAddress(Payees.Changing)))
+            await ChangePayeeAsync(scene.Key, desk);
+
+        business.Withdrawals.Follow(business.Orders.Slow(desk.Hot, TimeSpan.FromSeconds(20)));
+        await scene.World.SleepAsync(1);
+        business.Withdrawals.Follow(business.Orders.SmallFor(Payees.Changing, desk.Hot));
+        await scene.World.SleepAsync(5);
+        await ChangePayeeAsync(scene.Key, desk);
+    }
+
     public static async Task ChangePayeeAsync(KeptKey key, Desk desk)
     {
         var address = desk.Chains[0].Ledger.StrangerAddress(Payees.Changing);

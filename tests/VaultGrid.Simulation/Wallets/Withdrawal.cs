@@ -51,6 +51,9 @@ internal sealed class Withdrawal
     /// <summary>Why the backend still asks about it; null while it doesn't.</summary>
     public string? Awaits { get; set; }
 
+    /// <summary>True where its payee was in the book from its order until the grid took that; null before.</summary>
+    public bool? WasListed { get; set; }
+
     public TimeSpan? LastApproved { get; set; }
 
     /// <summary>True where it was seen without a nonce while it waited for approvals.</summary>

@@ -88,6 +88,7 @@ internal sealed class Withdrawals
             return;
         }
 
+        one.WasListed ??= !_desk.Payees.MayLackInBook(one.Payee, one.Ordered);
         one.GaveWay |= one.GivesWay && payment.Nonce is null;
         if (!PaymentStates.IsEnd(payment.State))
             _ = await _signatures.AuthoriseAsync(one, payment);

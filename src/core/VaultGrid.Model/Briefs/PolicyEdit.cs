@@ -47,12 +47,8 @@ public sealed class PolicyEdit
     /// <summary>False where the change ends all signing requests that are open.</summary>
     public bool KeepsRequests => !_after.Kept.IsEmpty;
 
-    /// <summary>The addresses that it takes out of every list, where taking addresses away is all that it does.</summary>
-    public IEnumerable<string> RemovedPayees =>
-        this is { Added: [], Prices: [], Enrolled: [], Withdrawn: [], Lifted: [] }
-        && !Removed.Any(entry => ListedPayee.IsForbidden(_before.Rules, entry.List))
-            ? _gone.Order(StringComparer.Ordinal)
-            : [];
+    /// <summary>The addresses that are no payees afterwards.</summary>
+    public IEnumerable<string> RemovedPayees => _gone.Order(StringComparer.Ordinal);
 
     /// <summary>Such as <c>Add the payee acme</c>. Null for a change that does more, since nothing may hide behind a title.</summary>
     public string? Title =>
@@ -73,7 +69,7 @@ public sealed class PolicyEdit
         [
             .. Added,
             "",
-            .. _gone.Order(StringComparer.Ordinal),
+            .. RemovedPayees,
             .. Removed.Where(entry => !IsGone(entry, _before)),
             .. Prices,
             .. Enrolled,

@@ -24,6 +24,9 @@ public sealed record FreezeSet
     /// <summary>True where there are none.</summary>
     public bool IsEmpty => All.IsEmpty;
 
+    /// <summary>True where one of them is a payee's removal.</summary>
+    public bool HasRemovals => All is [.., { Mark.Payee: not null }];
+
     /// <summary>Keeps the freeze of the latest round; of several in that round, the first.</summary>
     public static FreezeSet Of(IEnumerable<KeyFreeze> freezes) =>
         new(
@@ -64,17 +67,17 @@ public sealed record FreezeSet
     public Refusal? ForbidsPaying(bool isRequest, Func<IEnumerable<Effect>> effects)
     {
         ArgumentNullException.ThrowIfNull(effects);
-        List<string> removed = [.. All.Select(freeze => freeze.Mark.Payee).OfType<string>().Select(RuleNames.MatchKeyOf)];
-        return removed.Count > 0 && effects().Any(IsRemoved)
+        return HasRemovals && effects().Select(effect => effect.Beneficiary ?? effect.Contract).OfType<string>().Any(HasRemoved)
             ? new Refusal(
                 isRequest ? RefusalCode.PolicySuperseded : RefusalCode.PolicyRules,
                 "the key's rules do not permit this: its quorum has removed the payee"
             )
             : null;
-
-        bool IsRemoved(Effect effect) =>
-            (effect.Beneficiary ?? effect.Contract) is { } gains && removed.Contains(RuleNames.MatchKeyOf(gains));
     }
+
+    /// <summary>True where an address is a removed payee, in any spelling.</summary>
+    public bool HasRemoved(string address) =>
+        All.Any(freeze => freeze.Mark.Payee is { } payee && RuleNames.MatchKeyOf(payee) == RuleNames.MatchKeyOf(address));
 
     /// <summary>As many as a request or a message can carry, which is about 40. Too many must not stop a restore.</summary>
     public FreezeSet Fitting()

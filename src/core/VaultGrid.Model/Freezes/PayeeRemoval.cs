@@ -17,11 +17,15 @@ public static class PayeeRemoval
 
     private const string Reason = "removed by the key's quorum";
 
-    /// <summary>The <see cref="ChangePolicyRequest.Removes"/> of a change; empty unless all that it does is remove a few payees.</summary>
-    public static ImmutableArray<FreezeMark> MarksOf(KeyPolicy inForce, KeyPolicy next)
+    /// <summary>The <see cref="ChangePolicyRequest.Removes"/> of a change; empty unless it is routine, and removes a few payees.</summary>
+    public static ImmutableArray<FreezeMark> MarksOf(KeyPolicy inForce, KeyPolicy next) =>
+        MarksFor(inForce, [.. PolicyEdit.Between(inForce, next)?.RemovedPayees ?? []]);
+
+    /// <summary>The same for a change that only takes the next number: a list's last address can't leave it, but can be refused.</summary>
+    public static ImmutableArray<FreezeMark> MarksFor(KeyPolicy inForce, IReadOnlyList<string> payees)
     {
         ArgumentNullException.ThrowIfNull(inForce);
-        var payees = PolicyEdit.Between(inForce, next)?.RemovedPayees.ToList() ?? [];
+        ArgumentNullException.ThrowIfNull(payees);
         return payees.Count > MaxPayees ? [] : [.. payees.Select(payee => new FreezeMark(null, inForce.Number) { Payee = payee })];
     }
 

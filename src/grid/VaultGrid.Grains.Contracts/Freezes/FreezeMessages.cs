@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace VaultGrid.Grains;
 
 /// <summary>A <see cref="KeyFreeze"/> on its way between grains.</summary>
@@ -55,4 +57,9 @@ public sealed record RepeatedFreeze(
 /// <summary>Freezes in force.</summary>
 /// <param name="All">Oldest first.</param>
 [GenerateSerializer, Immutable, Alias("vg.freezes.reports.v1")]
-public sealed record FreezeReports([property: Id(0)] ImmutableArray<FreezeReport> All);
+public sealed record FreezeReports([property: Id(0)] ImmutableArray<FreezeReport> All)
+{
+    /// <summary>In a listing: when the grain read its record. A failover may have taken freezes from that.</summary>
+    [Id(1), Droppable, JsonIgnore]
+    public DateTimeOffset? GrainStarted { get; init; }
+}

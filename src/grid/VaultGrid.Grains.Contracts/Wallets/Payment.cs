@@ -56,6 +56,10 @@ public sealed record Payment
     [Id(8)]
     public string? Payee { get; init; }
 
+    /// <summary>Those of its beneficiaries whom the key's policy listed at its order. It is stopped when one of them is removed.</summary>
+    [Id(71), Droppable, JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ListedPayees? ListedPayees { get; init; }
+
     /// <summary>How much.</summary>
     [Id(9)]
     public required UInt256 Amount { get; init; }
@@ -300,6 +304,12 @@ public sealed record PaymentVersion
     [Id(13), Droppable]
     public ImmutableArray<string>? Approvers { get; init; }
 }
+
+/// <summary>The beneficiaries of a payment that a policy lists.</summary>
+/// <param name="Policy">That policy's number. Only a later one can have removed them.</param>
+/// <param name="Addresses">The addresses.</param>
+[GenerateSerializer, Immutable, Alias("vg.wallet.listed-payees.v1")]
+public sealed record ListedPayees([property: Id(0)] ulong Policy, [property: Id(1)] ImmutableArray<string> Addresses);
 
 /// <summary>An amount that left the account or came to it.</summary>
 /// <param name="Asset">The asset. A token that nobody has named has its contract for a symbol, and no decimals.</param>

@@ -5,12 +5,10 @@ namespace VaultGrid.Grains.Approvals;
 /// <summary>Puts warnings into the answers to own calls, for clients without a decoder. It is advice: only enclaves refuse.</summary>
 internal sealed class OwnCallAnswers(IGrainFactory grains, PolicyView policies, TimeProvider time)
 {
-    public static bool IsOwnCall(SignRequest request) => request.Policy == default;
-
     /// <summary>What an own call asks to sign; null for anything else. Ask before signing, so that no signature waits for advice.</summary>
     public async ValueTask<SigningReading?> ReadAsync(SubmitRequest call, CancellationToken cancellationToken)
     {
-        if (!RecentRequests.Read(call.Request.Span).Is(out var asked, out _) || asked.Request is not SignRequest sign || !IsOwnCall(sign))
+        if (!RecentRequests.Read(call.Request.Span).Is(out var asked, out _) || asked.Request is not SignRequest sign || !sign.IsOwnCall())
             return null;
         var tokens = await TokensAsync(sign, cancellationToken);
         return RequestReadings.Of(sign, call.Document.Span, tokens) is [var reading] ? reading : null;

@@ -98,7 +98,7 @@ internal sealed class RequestDesk(
             return filed.State != RequestState.Open;
         if (!stored.Parse(command).Is(out var document, out _) || document.Request is not SignRequest sign)
             return false;
-        if (OwnCallAnswers.IsOwnCall(sign) || sign is { Clusters: not null, Subject: SigningSubject.Document })
+        if (sign.IsOwnCall() || sign is { Clusters: not null, Subject: SigningSubject.Document })
             return false;
         return await policies.FindAsync(grains, sign, cancellationToken) is { Rules: null };
     }

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Microsoft.Extensions.Options;
 using VaultGrid.Enclave.Contracts;
 using VaultGrid.Grains.Approvals;
@@ -17,11 +18,13 @@ internal sealed class FreezeView(
     TimeProvider time
 )
 {
-    private static readonly TimeSpan FreshFor = TimeSpan.FromSeconds(1);
+    public static readonly TimeSpan FreshFor = TimeSpan.FromSeconds(1);
 
     // While the grain's silo is being replaced, keys that aren't frozen sign on by the last copy.
     private static readonly TimeSpan PatienceAfterFailure = TimeSpan.FromMilliseconds(100);
 
+    // For each key, the start of the grain that has asked its holders.
+    private readonly ConcurrentDictionary<Hash256, DateTimeOffset?> _recalled = new();
     private volatile Snapshot _snapshot = new(FreezeSet.None, Generation: -1, 0, IsSure: true);
     private int _generation;
 
@@ -47,33 +50,47 @@ internal sealed class FreezeView(
     /// <summary>Refuses a signature for a payee whom the key's quorum has removed.</summary>
     public async ValueTask<Refusal?> CheckPayeesAsync(SignRequest request, ReadOnlyMemory<byte> document)
     {
-        if ((await GetAsync(fresh: false)).OfKey(request.Key).All.All(freeze => freeze.Mark.Payee is null))
+        if (!(await GetAsync(fresh: false)).OfKey(request.Key).HasRemovals)
             return null;
         return (await GetAsync(fresh: true))
             .OfKey(request.Key)
-            .ForbidsPaying(request.Policy != default, () =>
+            .ForbidsPaying(!request.IsOwnCall(), () =>
                 RequestReadings.Of(request, document.Span, TokenBook.BuiltIn).SelectMany(reading => reading.Effects)
             );
     }
 
-    /// <summary>An early check that signing repeats. Costs no call if the last copy, however old, has no freeze of the key.</summary>
-    public async ValueTask<Refusal?> CheckKnownAsync(Hash256 key, string client)
+    /// <summary>For an early check that signing repeats. Costs no call if the last copy, however old, has no freeze of the key.</summary>
+    public async ValueTask<FreezeSet> KnownOfAsync(Hash256 key)
     {
         var known = _snapshot;
-        if (known.Generation == Volatile.Read(ref _generation) && known.Freezes.OfKey(key).IsEmpty)
-            return null;
-        return await CheckClientsAsync(key, [client]);
+        var isFree = known.Generation == Volatile.Read(ref _generation) && known.Freezes.OfKey(key).IsEmpty;
+        return isFree || (await GetAsync(fresh: false)).OfKey(key).IsEmpty ? FreezeSet.None : (await GetAsync(fresh: true)).OfKey(key);
     }
 
     /// <summary>A key's freezes for what no holder checks again, so never by a copy that could not be renewed.</summary>
     public async ValueTask<Outcome<FreezeSet>> SurelyOfAsync(Hash256 key)
     {
-        var known = _snapshot;
-        if (!known.IsSure || !IsCurrent(known))
-            known = await AskAsync(options.Value.StatusTimeout);
+        var known = await RenewedAsync();
         return known.IsSure
             ? known.Freezes.OfKey(key)
             : new Refusal(RefusalCode.GridUnavailable, "the silo can't tell now whether the key is frozen");
+    }
+
+    /// <summary>
+    /// Has the holders tell a key's freezes, once after each start of the grain: a failover may have lost one from the database.
+    /// </summary>
+    public async ValueTask<bool> TryRecallAsync(Hash256 key)
+    {
+        var started = (await RenewedAsync()).GrainStarted;
+        if (_recalled.GetValueOrDefault(key) == started)
+            return true;
+        var spreading = Grain.SpreadAsync(key, CancellationToken.None);
+        await spreading.EndsWithinAsync(options.Value.EnclaveTimeout + (4 * options.Value.StatusTimeout), time, CancellationToken.None);
+        if (!spreading.IsCompletedSuccessfully)
+            return false;
+        Outdate();
+        _recalled[key] = started;
+        return true;
     }
 
     /// <summary>Refuses a lift that holders would take for the end of a freeze which came after it; <c>state.conflict</c>.</summary>
@@ -96,19 +113,12 @@ internal sealed class FreezeView(
     }
 
     /// <summary>The first of these lifted marks whose subject was frozen again since.</summary>
-    public async Task<FreezeMark?> FindRefrozenAsync(Hash256 key, IEnumerable<FreezeMark> lifted)
+    public async Task<FreezeMark?> FindRefrozenAsync(Hash256 key, IReadOnlyList<FreezeMark> lifted)
     {
-        foreach (var mark in lifted)
-        {
-            if (
-                (await Grain.ListAsync(CancellationToken.None)).All.Any(one =>
-                    one.Key == key && one.Mark().Covers(mark) && one.Mark() != mark
-                )
-            )
-                return mark;
-        }
-
-        return null;
+        if (lifted is [])
+            return null;
+        var standing = (await Grain.ListAsync(CancellationToken.None)).All.Where(one => one.Key == key).Select(one => one.Mark()).ToList();
+        return lifted.Where(mark => standing.Exists(newest => newest.Covers(mark) && newest != mark)).Cast<FreezeMark?>().FirstOrDefault();
     }
 
     /// <summary>Follows a change that is done: it may have lifted a freeze, or have given a frozen key to a node.</summary>
@@ -133,6 +143,9 @@ internal sealed class FreezeView(
         return (await AskAsync(fresh || known.IsSure ? options.Value.StatusTimeout : PatienceAfterFailure)).Freezes;
     }
 
+    private async ValueTask<Snapshot> RenewedAsync() =>
+        _snapshot is { IsSure: true } known && IsCurrent(known) ? known : await AskAsync(options.Value.StatusTimeout);
+
     private bool IsCurrent(Snapshot known) =>
         known.Generation == Volatile.Read(ref _generation) && time.GetElapsedTime(known.Taken) < FreshFor;
 
@@ -142,9 +155,11 @@ internal sealed class FreezeView(
         var (generation, asked) = (Volatile.Read(ref _generation), time.GetTimestamp());
         var listing = Grain.ListAsync(CancellationToken.None);
         await listing.EndsWithinAsync(patience, time, CancellationToken.None);
-        return _snapshot = listing.IsCompletedSuccessfully
-            ? new Snapshot(FreezeSet.Of((await listing).All.Select(report => report.Freeze.Read())), generation, asked, IsSure: true)
-            : new Snapshot(_snapshot.Freezes, generation, time.GetTimestamp(), IsSure: false);
+        if (!listing.IsCompletedSuccessfully)
+            return _snapshot = _snapshot with { Generation = generation, Taken = time.GetTimestamp(), IsSure = false };
+        var told = await listing;
+        var freezes = FreezeSet.Of(told.All.Select(report => report.Freeze.Read()));
+        return _snapshot = new Snapshot(freezes, generation, asked, IsSure: true, told.GrainStarted);
     }
 
     private static ReadOnlyMemory<byte> CallerOf(ReadOnlyMemory<byte> asked) =>
@@ -162,5 +177,5 @@ internal sealed class FreezeView(
         }
     }
 
-    private sealed record Snapshot(FreezeSet Freezes, int Generation, long Taken, bool IsSure);
+    private sealed record Snapshot(FreezeSet Freezes, int Generation, long Taken, bool IsSure, DateTimeOffset? GrainStarted = null);
 }

@@ -23,7 +23,10 @@ internal sealed class FreezesGrain(
 
     private static readonly TimeSpan MaxClockError = TimeSpan.FromDays(1);
 
-    public Task<FreezeReports> ListAsync(CancellationToken cancellationToken) => Task.FromResult(new FreezeReports(kept.State.All));
+    private readonly DateTimeOffset _started = time.GetUtcNow();
+
+    public Task<FreezeReports> ListAsync(CancellationToken cancellationToken) =>
+        Task.FromResult(new FreezeReports(kept.State.All) { GrainStarted = _started });
 
     public async Task<Answer<FreezeReports>> FreezeAsync(ClusterId cluster, GivenFreeze freeze, CancellationToken cancellationToken)
     {

@@ -6,6 +6,8 @@ namespace VaultGrid.Grains.Approvals;
 /// <summary>How a request moves: open → done, refused or expired, and from those no further. Pure.</summary>
 internal static class RequestDecisions
 {
+    public static bool IsOwnCall(this SignRequest request) => request.Policy == default;
+
     /// <summary>True while the grid has to execute it by itself, once it is approved.</summary>
     public static bool AwaitsExecution([NotNullWhen(true)] this RequestReport? report) =>
         report is { State: RequestState.Open, ExecutesWhenApproved: true };

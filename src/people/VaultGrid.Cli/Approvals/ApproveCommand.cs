@@ -75,10 +75,16 @@ internal sealed class ApproveCommand()
                 "--yes with an id would approve whatever the grid sends under that id",
                 "give the hash of the request that you have checked by --hash, or leave --yes out and read it"
             );
-        if (hashes.Count > 0 && !hashes.Contains(request.Hash))
-            throw CommandEndedException.Refused(
-                new Refusal(RefusalCode.RequestConflict, $"request {request.Id} has the hash {request.Hash}, which no --hash names")
+        if (hashes.Count == 0 || hashes.Contains(request.Hash))
+            return;
+        if (request.Overtaken.Any(hashes.Contains))
+            throw CommandEndedException.Usage(
+                "--hash names a request that another change has overtaken",
+                $"read the one in its place, which has the hash {request.Hash}: vaultgrid approve {request.Id}"
             );
+        throw CommandEndedException.Refused(
+            new Refusal(RefusalCode.RequestConflict, $"request {request.Id} has the hash {request.Hash}, which no --hash names")
+        );
     }
 
     private async Task<(Approval Approval, bool IsSignOnly)> SignAsync(

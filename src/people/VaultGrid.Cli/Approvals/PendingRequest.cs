@@ -15,6 +15,9 @@ internal sealed record PendingRequest(RequestFile File, RequestStatus? Status)
     /// <summary>Where it was read from; null for a fetched one.</summary>
     public string? Path { get; init; }
 
+    /// <summary>The hashes of the overtaken requests that it was filed for.</summary>
+    public IReadOnlyList<Hash256> Overtaken { get; private init; } = [];
+
     public RequestId Id => File.Request.Request.Id;
 
     public Hash256 Hash => File.Request.Hash;
@@ -54,7 +57,7 @@ internal sealed record PendingRequest(RequestFile File, RequestStatus? Status)
     {
         var request = await FetchAsync(run, id);
         for (var hops = 0; hops < MaxRefilings && request.Status!.RefiledAs is { } again; hops++)
-            request = await FetchAsync(run, again);
+            request = await FetchAsync(run, again) with { Overtaken = [.. request.Overtaken, request.Hash] };
         if (request.Id != id)
             run.Screen.Progress($"note: another change came first, so request {id} was filed again as {request.Id}");
         return request;

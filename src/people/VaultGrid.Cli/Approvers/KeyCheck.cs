@@ -66,7 +66,7 @@ internal sealed record KeyCheck(bool IsVerified)
         if (!KeyPolicy.Parse(document).Is(out var next, out _) || next.Hash() != change.NextPolicy)
             return check;
 
-        // The removal of a list's last address is filed again without any difference.
+        // The removal of a list's last address changes nothing in the policy.
         var lifted = next.Lifts.Since(key.Policy.Lifts).ToList();
         var isBare = lifted is [] && Differences.Between(key.Policy, next).IsEmpty;
         var removed = PayeeRemoval.MarksOf(key.Policy, next);

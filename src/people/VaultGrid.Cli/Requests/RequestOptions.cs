@@ -96,10 +96,16 @@ internal sealed class RequestOptions(string? usualPurpose = null, bool mayBeFile
     }
 
     /// <summary>Writes the request that gives a key its next policy.</summary>
-    public async Task<Report> WriteChangeAsync(Invocation run, ClusterId cluster, KeyTerms key, KeyPolicy next)
+    public async Task<Report> WriteChangeAsync(
+        Invocation run,
+        ClusterId cluster,
+        KeyTerms key,
+        KeyPolicy next,
+        IReadOnlyList<string>? stillListed = null
+    )
     {
         var terms = await ReadAsync(run);
-        var request = terms.ChangePolicy(cluster, key, next);
+        var request = terms.ChangePolicy(cluster, key, next, stillListed ?? []);
         return Write(run, request, next.ToUtf8(), key.Policy.ToUtf8());
     }
 
@@ -134,7 +140,7 @@ internal sealed class RequestOptions(string? usualPurpose = null, bool mayBeFile
 /// <summary>What requests for all actions have in common.</summary>
 internal sealed record RequestTerms(RequestId Id, ulong Revocations, DateTimeOffset Expires, string Purpose)
 {
-    public ChangePolicyRequest ChangePolicy(ClusterId cluster, KeyTerms key, KeyPolicy next) =>
+    public ChangePolicyRequest ChangePolicy(ClusterId cluster, KeyTerms key, KeyPolicy next, IReadOnlyList<string> stillListed) =>
         new()
         {
             Id = Id,
@@ -147,6 +153,6 @@ internal sealed record RequestTerms(RequestId Id, ulong Revocations, DateTimeOff
             Key = key.Key,
             NextPolicy = next.Hash(),
             Replaces = key.Policy.Hash(),
-            Removes = PayeeRemoval.MarksOf(key.Policy, next),
+            Removes = stillListed is [] ? PayeeRemoval.MarksOf(key.Policy, next) : PayeeRemoval.MarksFor(key.Policy, stillListed),
         };
 }

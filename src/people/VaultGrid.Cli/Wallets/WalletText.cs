@@ -21,6 +21,7 @@ internal static class WalletText
     public static string StateOf(PaymentStatus payment) =>
         payment.State
         + (payment.Block is { } block ? $" in block {block.Number}" : "")
+        + (payment.StoppedBy is { } by ? $", stopped by {by}" : "")
         + (payment.Detail is { } detail ? $": {detail}" : "");
 
     public static Report Report(WalletAccountStatus account, ExitCode exit = ExitCode.Done)

@@ -55,6 +55,19 @@ public static class RoutineChanges
         bool IsToLeave(string other) => list is null ? !ListedPayee.IsForbidden(rules, other) : other == list;
     }
 
+    /// <summary>The listed payees that an address or a name means.</summary>
+    public static IReadOnlyList<string> PayeesMeant(KeyPolicy inForce, string payee)
+    {
+        ArgumentNullException.ThrowIfNull(inForce);
+        if (inForce.Rules is not { } rules)
+            return [];
+        var meant = Meant(PastedText.Trim(payee), rules);
+        return
+        [
+            .. rules.Addresses.Where(named => meant.Exists(named.HasAddressOf)).Select(named => named.Address).Intersect(PayeesOf(inForce)),
+        ];
+    }
+
     /// <summary>Sets some tokens' prices, and leaves the others.</summary>
     public static Outcome<KeyPolicy> SetPrices(KeyPolicy inForce, IReadOnlyList<PolicyPrice> prices)
     {

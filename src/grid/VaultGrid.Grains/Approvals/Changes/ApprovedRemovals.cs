@@ -14,18 +14,20 @@ internal sealed class ApprovedRemovals(
 )
 {
     /// <summary>Does nothing for another request, and for too few approvals. It may be repeated.</summary>
-    public async Task ActAsync(StoredRequest stored, CancellationToken cancellationToken)
+    /// <returns>Why the grid has not taken an approved removal.</returns>
+    public async Task<Refusal?> ActAsync(StoredRequest stored, CancellationToken cancellationToken)
     {
         if (stored.Report is null || stored.Request is not ChangePolicyRequest { Removes: not [] } change)
-            return;
+            return null;
         var line = await LineAsync(stored.Record, cancellationToken);
         if (RequestDecisions.At(line[0].Report!, time.GetUtcNow()).State != RequestState.Open)
-            return;
+            return null;
         if (await policies.InForceAsync(grains, change.Key, stored.Clusters, cancellationToken) is not { } inForce)
-            return;
+            return new Refusal(RefusalCode.GridUnavailable, "no node tells the key's policy now");
 
+        var approvals = ApprovalsOf(line);
         var removals = change
-            .Removes.Select(mark => PayeeRemoval.Of(change.Key, mark, ApprovalsOf(line)))
+            .Removes.Select(mark => PayeeRemoval.Of(change.Key, mark, approvals))
             .Where(removal => !removal.Mark.IsEndedBy(inForce) && FreezeCheck.Under(inForce, removal).Refusal is null);
         var freezes = grains.GetGrain<IFreezesGrain>(IGridGrain.Key);
 
@@ -34,9 +36,17 @@ internal sealed class ApprovedRemovals(
             removals.Select(one => freezes.FreezeAsync(change.Cluster, new(one.ToString()), CancellationToken.None))
         );
         bringing.Ignore();
-        if (await bringing.EndsWithinAsync(options.Value.StatusTimeout, time, cancellationToken))
-            await bringing;
+        var hasEnded = await bringing.EndsWithinAsync(options.Value.StatusTimeout, time, cancellationToken);
+        return hasEnded ? (await bringing).Select(answer => answer.Refusal?.ToRefusal()).FirstOrDefault(why => why is not null) : null;
     }
+
+    /// <summary>Before an execution: a change that leaves its payee listed must not be done before the removal is stored.</summary>
+    public async Task<Refusal?> ActFirstAsync(StoredRequest stored, CancellationToken cancellationToken) =>
+        stored is { Report: { } report, Request: ChangePolicyRequest { Removes: not [] } change }
+        && KeyPolicy.Parse(report.Document.Span).Is(out var next, out _)
+        && !change.Removes.All(mark => mark.IsEndedBy(next))
+            ? await ActAsync(stored, cancellationToken)
+            : null;
 
     // Whoever has rejected a later request has taken back the approval of an earlier one.
     private static List<RemovalApproval> ApprovalsOf(List<RequestRecord> line) =>

@@ -38,6 +38,7 @@ internal sealed class ChangeRefiling(IGrainFactory grains, FiledChangeList filed
             other is { State: RequestState.Open, Refusal: null }
             && RequestDocument.Parse(other.Request.Span).Is(out var document, out _)
             && other.RequestId != report.RequestId
+            && ((ChangePolicyRequest)document.Request).Removes.SequenceEqual(((ChangePolicyRequest)request.Request).Removes)
             && (other.Caller, other.Expires, document.Request.Purpose) == (report.Caller, report.Expires, request.Request.Purpose);
     }
 

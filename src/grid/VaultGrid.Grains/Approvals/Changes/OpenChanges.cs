@@ -40,7 +40,8 @@ internal sealed class OpenChanges(
         {
             var again = await refiling.FileAsync(change, report, cancellationToken);
             report = again.Is(out var id, out var unfit) ? report with { RefiledAs = id } : report;
-            why += unfit is null ? $"; it is filed again as request {id}" : $", and {unfit.Detail}; ask for it again";
+            var kept = change.Request.Removes.IsEmpty ? "" : ", and its approvals still count for the removal";
+            why += unfit is null ? $"; it is filed again as request {id}{kept}" : $", and {unfit.Detail}; ask for it again";
         }
 
         var ended = new Refusal(RefusalCode.PolicySuperseded, why);
@@ -58,7 +59,7 @@ internal sealed class OpenChanges(
     {
         if (!(await stored.SettleAsync()).Is(out var report, out var refusal))
             return refusal;
-        if (stored.Request is not ChangePolicyRequest)
+        if (stored.Request is not ChangePolicyRequest change)
             return new Refusal(RefusalCode.RequestAction, "only a change of a key's policy can be withdrawn; reject any other request");
         if (IdentityOf(report.Caller) != IdentityOf(caller))
             return new Refusal(
@@ -73,6 +74,11 @@ internal sealed class OpenChanges(
             return report;
         if (RejectionDecisions.WhyTooLate(report, stored.Request, hasQuorum: true, wasSent: stored.Record.Tried is not null) is { } late)
             return late;
+        if ((await freezes.KnownOfAsync(change.Key)).All.FirstOrDefault(one => change.Removes.Contains(one.Mark)) is { } acting)
+            return new Refusal(
+                RefusalCode.StateConflict,
+                $"the quorum has removed {acting.Mark.Subject} already; to pay it again, let this change take effect, and add it anew"
+            );
         var withdrawn = new Refusal(RefusalCode.RequestWithdrawn, $"withdrawn by {IdentityOf(caller)}");
         return await stored.SaveAsync(RequestDecisions.Refuse(report, withdrawn, time.GetUtcNow()));
     }
@@ -104,6 +110,10 @@ internal sealed class OpenChanges(
     {
         var (request, basis, next, inForce) = change;
         var needless = ($"'{inForce.KeyId}' has this change already, by another request", false);
+        var overtaken = ($"another change of '{inForce.KeyId}' took effect first", true);
+
+        // Removals that leave their payees listed all ask for the same next policy.
+        var isStillToRemove = !request.Removes.All(mark => mark.IsEndedBy(inForce));
 
         // Unless another request has brought its policy, it has taken effect, and a crash has kept its record from saying so.
         if (
@@ -113,16 +123,20 @@ internal sealed class OpenChanges(
                 || await grains.FindFormerPolicyAsync(request.NextPolicy, cancellationToken) is not null
             )
         )
-            return (await filed.BringingAsync(request.Key, request.NextPolicy, cancellationToken)).Exists(IsDone) ? needless : null;
-        if (basis is not null && await freezes.FindRefrozenAsync(request.Key, next.Lifts.Since(basis.Lifts)) is { } lifted)
+        {
+            var isByAnother = (await filed.BringingAsync(request.Key, request.NextPolicy, cancellationToken)).Exists(IsDone);
+            return isByAnother ? (isStillToRemove ? overtaken : needless) : null;
+        }
+
+        if (basis is not null && await freezes.FindRefrozenAsync(request.Key, [.. next.Lifts.Since(basis.Lifts)]) is { } lifted)
             return ($"{lifted.Subject} was frozen again after this lift was asked for", false);
         if (await WasQueuedAsync(change, report, cancellationToken))
             return ("it was written on top of a change that had not taken effect", true);
         if (inForce.Hash() == request.Replaces || change.IsAhead)
             return null;
-        return basis is not null && PolicyEdit.Between(basis, next)?.IsIn(inForce) is true
-            ? needless
-            : ($"another change of '{inForce.KeyId}' took effect first", true);
+        if (basis is null || isStillToRemove)
+            return overtaken;
+        return PolicyEdit.Between(basis, next)?.IsIn(inForce) ?? !request.Removes.IsEmpty ? needless : overtaken;
     }
 
     // Release 0.6.0 stored such requests. Their approvals must not wake up when the other change takes effect.

@@ -101,7 +101,7 @@ internal sealed class RequestScreening(IGrainFactory grains, ScreeningDesk scree
         if (!SigningReader.Read(subject, sign.Path, document.Span, rules.Book).Is(out var reading, out _))
             return null;
         var judged = spent is null ? reading : spent with { Effects = reading.Effects };
-        var sheet = OwnCallAnswers.IsOwnCall(sign)
+        var sheet = sign.IsOwnCall()
             ? SweepMark.SheetOfCall(sign.Key, policy, judged)
             : ScreeningSheet.Of(sign.Key, judged, stored.Document);
         var isSweep = SweepMark.Of(sheet) is not null;

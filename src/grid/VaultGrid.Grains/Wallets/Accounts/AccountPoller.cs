@@ -76,8 +76,7 @@ internal sealed class AccountPoller(ActiveAccount account, TimeProvider time)
 
         if (account.Tracker.HasReadChain)
             await account.NonceGapFiller.FillAsync(isFullPoll, cancellationToken);
-        if (isFullPoll)
-            await account.Stopper.ResumeAsync(cancellationToken);
+        await account.Stopper.ResumeAsync(cancellationToken);
         await account.FeeBumper.BumpDueAsync(cancellationToken);
         if (account.Tracker.HasReadChain || State.Open.Count == 0)
             await account.Standstill.UpdateAsync();

@@ -20,7 +20,7 @@ internal sealed class ActiveAccount
         // The components that build unsigned transactions.
         var held = new ScreeningHolds(chain, state, stores.Deposits);
         var onChain = chain.OpenAccount(state, held);
-        var terms = new AccountPolicyReader(grains, keys.Authorities, chain, state, time);
+        var terms = new AccountPolicyReader(grains, keys.Authorities, keys.Freezes, chain, state, time);
         var gapOffers = new NonceGapPreapprovals(onChain, state);
         var writer = new PaymentBuilder(grains, keys.Totals, chain, onChain, state, terms, held, gapOffers, time);
 
@@ -38,7 +38,8 @@ internal sealed class ActiveAccount
         var nonces = new NonceAllocator(onChain, state, checks, dropper);
         var signing = new PaymentSigning(requests, state, checks, nonces, results, dropper, locks, time);
         var finality = new FinalityCheck(chain, state, time);
-        Sending = new PaymentSending(Ledger, entries, onChain, state, new FreezeHold(keys.Freezes, state), chain.PollInterval, time);
+        var hold = new FreezeHold(keys.Freezes, terms, state);
+        Sending = new PaymentSending(Ledger, entries, onChain, state, hold, chain.PollInterval, time);
         Pipeline = new PaymentPipeline(state, signing, Sending);
         Signatures = new CallerSignedTransactions(onChain, state, checks, results, Pipeline);
         Tracker = new PaymentTracker(chain, onChain, state, finality, dropper, Sending, terms);

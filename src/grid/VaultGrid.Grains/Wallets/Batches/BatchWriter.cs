@@ -222,7 +222,7 @@ internal sealed class BatchWriter(
                 Effects = [$"pays {chain.Coin.Words(amount)} to {transfer.To}"],
                 Batch = new BatchPlace(batch.Id, record.RequestId, Carrier: whole.Id),
             };
-            return index == 0 ? payout : payout.Mirroring(whole) with { Warnings = [] };
+            return index == 0 ? payout : payout.Mirroring(whole) with { Warnings = [], ListedPayees = null };
         }
     }
 

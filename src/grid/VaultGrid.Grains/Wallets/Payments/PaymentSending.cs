@@ -183,8 +183,7 @@ internal sealed partial class PaymentSending(
     // The ledger and slow nodes take their time, so freezes and stops are looked at again before each transaction.
     private async Task<SendAnswer> BroadcastAsync(Payment payment)
     {
-        var isHeld = await hold.ApplyAsync([payment]);
-        if (isHeld(payment) || (!payment.LastSigned()!.Cancels && (await state.GetAsync(payment.Id)).StoppedBy is not null))
+        if (!await hold.LetsLeaveAsync(payment))
             return NotOffered;
         var begun = time.GetTimestamp();
         var answer = await onChain.SendAsync(payment.LastSigned()!, CancellationToken.None);

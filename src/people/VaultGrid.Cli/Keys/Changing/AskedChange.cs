@@ -21,8 +21,9 @@ internal sealed record AskedChange(RequestStatus Status, ChangePolicyRequest Req
     public bool IsOpen => Status.State == "open";
 
     public string Title =>
-        Edit?.Title
-        ?? (Request.Removes is [] ? "Change the policy" : $"Stop paying {string.Join(", ", Request.Removes.Select(mark => mark.Payee))}");
+        this is { Edit: null, Request.Removes: not [] }
+            ? $"Stop paying {string.Join(", ", Request.Removes.Select(mark => mark.Payee))}"
+            : Edit?.Title ?? "Change the policy";
 
     /// <summary>A key's changes that are open, and the latest that have ended, oldest first.</summary>
     public static async Task<List<AskedChange>> ListAsync(Invocation run, Hash256 key, KeyPolicy inForce)
@@ -34,7 +35,7 @@ internal sealed record AskedChange(RequestStatus Status, ChangePolicyRequest Req
         var recent = page.Items.Where((listed, age) => age < MaxOlder || run.Now - listed.Expires < NewsFor);
         foreach (var listed in recent.Where(listed => listed.Action == "change-policy").Reverse())
         {
-            if ((await FetchAsync(run, listed, inForce))?.OrEnd() is { } change && change.Request.Key == key)
+            if (await FetchAsync(run, listed, inForce) is { } change && change.Request.Key == key)
                 changes.Add(change);
         }
 
@@ -42,12 +43,11 @@ internal sealed record AskedChange(RequestStatus Status, ChangePolicyRequest Req
     }
 
     // Null where the grid shows no change under a listed hash.
-    private static async Task<Outcome<AskedChange>?> FetchAsync(Invocation run, RequestStatus listed, KeyPolicy inForce)
+    private static async Task<AskedChange?> FetchAsync(Invocation run, RequestStatus listed, KeyPolicy inForce)
     {
         if (Known.TryFind(listed.Hash, out var known))
             return known with { Status = listed };
-        if (!(await run.Grid.GetRequestAsync(listed.RequestId, run.Cancellation)).Is(out var filed, out var refusal))
-            return refusal;
+        var filed = await run.Grid.GetRequestAsync(listed.RequestId, run.Cancellation).OrEnd();
         if (
             !RequestDocument.Parse((filed.Request ?? default).Span).Is(out var document, out _)
             || document.Hash != listed.Hash

@@ -10,7 +10,7 @@ internal static class ChangeFiling
     public static async Task<FiledProposal> FileAsync(Invocation run, ClusterId cluster, KeyTerms key, KeyAction action, RequestTerms terms)
     {
         var proposal = action(key.Policy).OrEnd();
-        var request = RequestDocument.Of(terms.ChangePolicy(cluster, key, proposal.Next));
+        var request = RequestDocument.Of(terms.ChangePolicy(cluster, key, proposal.Next, proposal.StillListed));
         var submission = new RequestSubmission(request.Utf8, proposal.Next.ToUtf8()) { ExecuteWhenApproved = true };
         _ = await run.Grid.SubmitAsync(submission, run.Cancellation).OrEnd();
         return new FiledProposal(terms.Id, request.Hash, proposal.Warnings);
@@ -46,7 +46,7 @@ internal static class ChangeFiling
             throw CommandEndedException.Refused(
                 new Refusal(RefusalCode.StateConflict, $"request {ended.Request.Id} is no open change of the policy in force")
             );
-        return (KeyActions.Combine([.. parts.Select(part => part.Next)]), $"{parts.Count} changes in one");
+        return (KeyActions.Combine(parts), $"{parts.Count} changes in one");
     }
 
     private static AskedChange Find(List<AskedChange> changes, KeyTerms key, RequestId id) =>

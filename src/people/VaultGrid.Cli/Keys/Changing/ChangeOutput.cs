@@ -23,7 +23,7 @@ internal static class ChangeOutput
         var proposal = action(key.Policy).OrEnd();
         NewRules.Check(run, proposal.Next, file: null);
         Warn(run, proposal.Warnings);
-        return options.WriteChangeAsync(run, cluster, key, proposal.Next);
+        return options.WriteChangeAsync(run, cluster, key, proposal.Next, proposal.StillListed);
     }
 
     /// <summary>One change that does what the request in a file does, unless that has taken effect, and then this action.</summary>
@@ -44,7 +44,13 @@ internal static class ChangeOutput
         run.Screen.Progress($"note: this request has both changes, and takes the place of {path}");
         return inForce =>
             action(earlier)
-                .Then(both => both.Next.Following(inForce, earlier.KeepsRequests()).Then<Proposal>(next => both with { Next = next }));
+                .Then(both =>
+                    both.Next.Following(inForce, earlier.KeepsRequests())
+                        .Then(next =>
+                            KeyActions.Keeping([.. change.Removes.Select(mark => mark.Payee!), .. both.StillListed], inForce, next)
+                        )
+                        .Then<Proposal>(next => both with { Next = next })
+                );
     }
 
     private static void Warn(Invocation run, IEnumerable<string> warnings)

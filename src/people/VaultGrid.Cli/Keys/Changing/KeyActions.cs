@@ -7,7 +7,11 @@ namespace VaultGrid.Cli.Keys;
 internal delegate Outcome<Proposal> KeyAction(KeyPolicy basis);
 
 /// <summary>A key's next policy, and what its asker should know.</summary>
-internal sealed record Proposal(KeyPolicy Next, IReadOnlyList<string> Warnings);
+internal sealed record Proposal(KeyPolicy Next, IReadOnlyList<string> Warnings)
+{
+    /// <summary>The payees whom holders are to refuse, although <see cref="Next"/> still lists them.</summary>
+    public IReadOnlyList<string> StillListed { get; init; } = [];
+}
 
 /// <summary>What administrators ask of a key's quorum. Commands and the approver's routes only parse for these, and print.</summary>
 internal static class KeyActions
@@ -15,13 +19,36 @@ internal static class KeyActions
     public static KeyAction AddPayees(IReadOnlyList<NewPayee> payees) =>
         basis => RoutineChanges.AddPayees(basis, payees).Then<Proposal>(next => new Proposal(next, [.. BookWarnings(basis, next, payees)]));
 
-    public static KeyAction RemovePayee(string payee, string? list) => Plain(basis => RoutineChanges.RemovePayee(basis, payee, list));
+    // A stolen address must not wait for a successor in its list.
+    public static KeyAction RemovePayee(string payee, string? list) =>
+        basis =>
+        {
+            var removal = Plain(policy => RoutineChanges.RemovePayee(policy, payee, list))(basis);
+            if (removal.Refusal is null || list is not null || RoutineChanges.PayeesMeant(basis, payee) is not [_, ..] last)
+                return removal;
+            const string Stays = "a list can't lose its last address, so this one stays listed, and holders sign nothing more for it";
+            return basis.Following(basis, keepsRequests: true).Then<Proposal>(next => new Proposal(next, [Stays]) { StillListed = last });
+        };
 
     public static KeyAction SetPrices(IReadOnlyList<PolicyPrice> prices) => Plain(basis => RoutineChanges.SetPrices(basis, prices));
 
     public static KeyAction Repeat(PolicyEdit edit) => Plain(basis => RoutineChanges.Repeat(basis, edit));
 
-    public static KeyAction Combine(IReadOnlyList<KeyPolicy> asked) => Plain(basis => PolicyMerge.Combine(basis, asked));
+    public static KeyAction Combine(IReadOnlyList<AskedChange> parts) =>
+        Plain(basis =>
+            PolicyMerge
+                .Combine(basis, [.. parts.Select(part => part.Next)])
+                .Then(all => Keeping(parts.SelectMany(part => part.Request.Removes, (_, mark) => mark.Payee!), basis, all))
+        );
+
+    /// <summary>A policy that joins changes, unless a removal among them would no longer act with its quorum.</summary>
+    public static Outcome<KeyPolicy> Keeping(IEnumerable<string> removed, KeyPolicy basis, KeyPolicy joined) =>
+        removed.Except(PayeeRemoval.MarksOf(basis, joined).Select(mark => mark.Payee)).FirstOrDefault() is { } payee
+            ? new Refusal(
+                RefusalCode.PolicyMalformed,
+                $"joined with the rest, the removal of {payee} wouldn't act at once: approve it singly"
+            )
+            : joined;
 
     public static KeyAction EnrolPhone(OwnPasskey passkey) =>
         Plain(basis => basis.WithOwnPasskeys([.. basis.OwnPasskeys, passkey]).Following(basis, keepsRequests: true));

@@ -21,10 +21,9 @@ internal sealed class KeyChangesCommand()
         if (Array.FindAll([_combine, _withdraw, _again], run.IsGiven) is [var one, var other, ..])
             throw CommandEndedException.Usage($"give {one.Name} or {other.Name}, not both");
         var located = await _key.LocateWithPolicyAsync(run, "policy");
-        if (run.Get(_withdraw) is { } own)
-            return await WithdrawAsync(run, IdOf(_withdraw, own));
-
         var key = KeyTerms.Of(await KeyFreezing.FindAsync(run, located));
+        if (run.Get(_withdraw) is { } own)
+            return await WithdrawAsync(run, key, IdOf(_withdraw, own));
         if (run.Get(_again) is { } lost)
             return await FileAsync(await ChangeFiling.AgainAsync(run, key, IdOf(_again, lost)));
         if (run.Get(_combine) is { } parts)
@@ -51,9 +50,13 @@ internal sealed class KeyChangesCommand()
             ? id
             : throw CommandEndedException.Usage($"{option.Name}: '{text}' is not a request's whole id");
 
-    private static async Task<Report> WithdrawAsync(Invocation run, RequestId id)
+    private static async Task<Report> WithdrawAsync(Invocation run, KeyTerms key, RequestId id)
     {
+        var changes = await AskedChange.ListAsync(run, key.Key, key.Policy);
         var status = await run.Grid.WithdrawAsync(id, run.Cancellation).OrEnd();
+        var edit = changes.Find(change => change.Request.Id == id)?.Edit;
+        foreach (var other in changes.Where(other => other.IsOpen && other.Request.Id != id && edit?.IsIn(other.Next) is true))
+            run.Screen.Progress($"warning: request {other.Request.Id} has this change too, and is still open");
         var json = new JsonObject { ["requestId"] = $"{id}", ["detail"] = status.Refusal?.Detail };
         return new Report(json).Line($"request {id} has ended: {status.Refusal?.Detail}");
     }

@@ -36,7 +36,7 @@ export const paymentTable = payments =>
       ],
       Amount: right(payment => amount(payment.amount, payment.asset)),
       To: payeeOf,
-      State: payment => [badge(payment.state), payment.detail && aside(sentence(detailOf(payment)))],
+      State: payment => [badge(payment.state), payment.stoppedBy && badge('stopped', 'warn'), payment.detail && aside(sentence(detailOf(payment)))],
       Ordered: payment => time(payment.ordered),
     },
     'No payments yet.',
@@ -51,6 +51,7 @@ export const progress = payment => [
   payment.state in STAGES && stages(Object.values(STAGES), Object.keys(STAGES).indexOf(payment.state) + 1),
   payment.detail && h('p', {}, sentence(detailOf(payment)), '.'),
   facts({
+    'Stopped by': payment.stoppedBy && said(who(payment.stoppedBy)),
     Screening: payment.screening && verdict(payment.screening),
     'Approved by': payment.approvedBy && said(who(payment.approvedBy.join(', '))),
     Transaction: hash(payment.hash),

@@ -9,7 +9,7 @@ internal sealed class KeyFreezeCheck(FreezeView freezes, AccountState state) : I
     {
         if (state.Account.Key is not { } key || !payment.IsSignedAtOnce())
             return null;
-        return await freezes.CheckKnownAsync(key, PaymentTerms.ClientNameOf(payment.Caller));
+        return (await freezes.KnownOfAsync(key)).Forbids([PaymentTerms.ClientNameOf(payment.Caller)]);
     }
 
     public Task<Refusal?> BeforeSigningAsync(SigningCandidate candidate, CancellationToken cancellationToken) =>

@@ -9,7 +9,7 @@ internal sealed class PaymentStopper(AccountState state, PaymentReplacer replace
     // Between two requests to approvers for one payment.
     private static readonly TimeSpan Backoff = TimeSpan.FromMinutes(5);
 
-    private Dictionary<string, long> _asked = [];
+    private readonly Dictionary<string, long> _asked = [];
 
     /// <summary>Stores the stop first, so it holds also where no cancellation can be ordered now.</summary>
     public async Task<Outcome<Payment>> StopAsync(string id, string caller, CancellationToken cancellationToken)
@@ -32,11 +32,12 @@ internal sealed class PaymentStopper(AccountState state, PaymentReplacer replace
         return await state.GetAsync(id);
     }
 
-    /// <summary>Orders the cancellations that could not be ordered, or that have ended unsigned.</summary>
+    /// <summary>Orders the cancellations that a removal of a payee needs, that could not be ordered, or that have ended unsigned.</summary>
     public async Task ResumeAsync(CancellationToken cancellationToken)
     {
         var lacking = state.Open.Where(payment => LacksCancellation(payment) && !payment.IsCarried()).ToList();
-        _asked = _asked.Where(one => time.GetElapsedTime(one.Value) < Backoff).ToDictionary();
+        foreach (var (id, _) in _asked.Where(one => time.GetElapsedTime(one.Value) >= Backoff).ToList())
+            _asked.Remove(id);
         foreach (var payment in lacking.Where(payment => _asked.TryAdd(payment.Id, time.GetTimestamp())))
             await CancelAsync(payment, cancellationToken);
     }

@@ -1,4 +1,5 @@
 using VaultGrid.Grains.Authorities;
+using VaultGrid.Grains.Freezes;
 using VaultGrid.Model.Certificates;
 using VaultGrid.Model.Effects;
 
@@ -8,11 +9,14 @@ namespace VaultGrid.Grains.Wallets;
 internal sealed class AccountPolicyReader(
     IGrainFactory grains,
     AuthoritiesView authorities,
+    FreezeView freezes,
     ChainLink chain,
     AccountState state,
     TimeProvider time
 )
 {
+    private long _lastAsked;
+
     public PaymentTerms? LastRead { get; private set; }
 
     public Hash256? LastPolicyHash => LastRead?.Key?.PolicyHash;
@@ -21,13 +25,24 @@ internal sealed class AccountPolicyReader(
     {
         if (state.Account.Key is null)
             return LastRead ??= new PaymentTerms(state.Account, null, new AddressBook(null, chain), 0);
+        var asked = time.GetTimestamp();
         if (!(await WalletKey.FindAsync(grains, state.Account, LastRead?.Key, cancellationToken)).Is(out var key, out var refusal))
             return refusal;
 
         var trusted = await authorities.GetAsync(grains, fresh: false, cancellationToken);
         var book = LastPolicyHash == key.PolicyHash ? LastRead!.Book : new AddressBook(key.Policy.Rules, chain);
         var revocations = trusted?.ListNumber(CertificateRole.AdminCa, null, time.GetUtcNow()) ?? 0;
-        return LastRead = new PaymentTerms(state.Account, key, book, revocations);
+        var standing = (await freezes.KnownOfAsync(key.Key)).InForce(key.Key, key.Policy);
+        _lastAsked = asked;
+        return LastRead = new PaymentTerms(state.Account, key, book, revocations) { Freezes = standing };
+    }
+
+    /// <summary>The terms of at most a second ago. While the key is unavailable, the last that were read, if any.</summary>
+    public async ValueTask<PaymentTerms?> RecentAsync()
+    {
+        if (LastRead is null || time.GetElapsedTime(_lastAsked) >= FreezeView.FreshFor)
+            _ = await ReadAsync(CancellationToken.None);
+        return LastRead;
     }
 
     /// <summary>The account's assets. While the key is unavailable, the tokens that only its policy names are missing.</summary>

@@ -11,6 +11,7 @@ internal sealed class AddressBook
     private const string List = "book";
 
     private readonly ChainLink _chain;
+    private readonly HashSet<string> _payees;
 
     public AddressBook(PolicyRules? rules, ChainLink chain)
     {
@@ -29,6 +30,7 @@ internal sealed class AddressBook
             .Except([List, .. rules?.Rules.SelectMany(rule => rule.Beneficiaries) ?? []])
             .ToHashSet();
         (_chain, Exists) = (chain, all.Any(named => named.List == List));
+        _payees = [.. listed.GroupBy(named => named.List, named => named.Address).Where(IsOfPayees).SelectMany(list => list)];
         Entries =
         [
             .. listed
@@ -36,6 +38,8 @@ internal sealed class AddressBook
                 .Where(lists => lists.Contains(List))
                 .Select(lists => new PayeeReport(lists.Key, [.. lists], lists.FirstOrDefault(names.Contains))),
         ];
+
+        bool IsOfPayees(IGrouping<string, string> list) => !ListedPayee.IsForbidden(rules, list.Key);
     }
 
     /// <summary>False where the policy has no such list.</summary>
@@ -52,6 +56,9 @@ internal sealed class AddressBook
             ? Entries.FirstOrDefault(entry => entry.Address == address) ?? new PayeeReport(address, [], null)
             : new Refusal(RefusalCode.WalletPayee, $"the payee is neither a name of the address book nor an address ({refusal.Detail})");
     }
+
+    /// <summary>True for an address in the book, or in any other list that no forbid names.</summary>
+    public bool IsPayee(string address) => _payees.Count > 0 && _chain.Spell(address).Is(out var spelt, out _) && _payees.Contains(spelt);
 
     /// <summary>True for an address of this chain that the book doesn't have.</summary>
     public bool Lacks(string address) => Find(address).Is(out var found, out _) && found.Lists.IsEmpty;

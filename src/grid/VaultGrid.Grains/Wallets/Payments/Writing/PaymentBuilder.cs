@@ -179,11 +179,13 @@ internal sealed class PaymentBuilder(
             return refusal;
 
         // The address book must list every beneficiary of the call data, not only the called contract.
-        var unlisted = reading
+        var beneficiaries = reading
             .Effects.Select(effect => effect.Beneficiary)
             .OfType<string>()
             .Prepend(transfer.To)
-            .FirstOrDefault(address => address != account.Address && terms.Book.Lacks(address));
+            .Except([account.Address])
+            .ToList();
+        var unlisted = beneficiaries.Find(terms.Book.Lacks);
         string[] doubts =
             unlisted is null || !terms.Book.Exists || order.Sweep is not null
                 ? []
@@ -215,6 +217,7 @@ internal sealed class PaymentBuilder(
             Chain = account.Chain,
             To = draft.To ?? transfer.To,
             Payee = draft.To is null ? payee : null,
+            ListedPayees = beneficiaries.FindAll(terms.Book.IsPayee) is [_, ..] listed ? new(terms.Key!.Policy.Number, [.. listed]) : null,
             Amount = draft.Amount,
             Asset = chain.Assets(terms.Tokens).UnitOf(transfer.Asset),
             Coin = chain.Coin.Unit(),

@@ -18,6 +18,9 @@ internal sealed record PaymentTerms(WalletAccount Account, WalletKey? Key, Addre
     // Clocks of silos and enclaves differ a little.
     private static readonly TimeSpan LongestLife = Request.LongestLife - TimeSpan.FromMinutes(5);
 
+    /// <summary>The key's freezes and removed payees, as far as the silo knew them without asking. Signing checks them again.</summary>
+    public FreezeSet Freezes { get; init; } = FreezeSet.None;
+
     public PolicyRules? Rules => Key?.Policy.Rules;
 
     public TokenBook Tokens => Rules?.Book ?? TokenBook.BuiltIn;
@@ -59,6 +62,8 @@ internal sealed record PaymentTerms(WalletAccount Account, WalletKey? Key, Addre
     /// <summary>Refuses a transaction that no approvals could get signed, so that it doesn't block a nonce until it expires.</summary>
     public Refusal? CheckPolicy(SigningReading reading, DateTimeOffset now)
     {
+        if (Freezes.ForbidsPaying(isRequest: false, () => reading.Effects) is { } removed)
+            return removed;
         var judgement = Judge(reading);
         if (judgement is Judgement.Permitted permitted && permitted.Settlement.HasEnded(now))
             return new Refusal(RefusalCode.PolicyRules, $"the permit of '{Account.KeyId}' for this transaction has ended")
