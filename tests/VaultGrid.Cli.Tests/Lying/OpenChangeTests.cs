@@ -176,6 +176,7 @@ public sealed class OpenChangeTests(LyingGrid grid, RunningApprover approver) : 
     {
         var key = await CreateAsync("alone");
         var filed = await User.JsonAsync($"vaultgrid key payee remove alone {Other}");
+        Assert.StartsWith($"Stop paying {Other}", (string?)(await ReadAsync(filed))["headline"], StringComparison.Ordinal);
         var price = await AskAsync(key, "price", Price("3100"));
         await User.FailAsync($"vaultgrid key changes alone --combine {IdOf(filed)},{IdOf(price)}", "approve it singly");
         await RejectAsync(price);
@@ -206,9 +207,9 @@ public sealed class OpenChangeTests(LyingGrid grid, RunningApprover approver) : 
     {
         var key = await CreateAsync("bundled");
         var removal = await User.JsonAsync($"vaultgrid key payee remove bundled {Acme}");
-        var payee = await AskAsync(key, "add-payee", new() { ["address"] = Third });
+        var payee = await User.JsonAsync($"vaultgrid key payee add bundled {Third}");
         var both = await User.JsonAsync($"vaultgrid key changes bundled --combine {IdOf(removal)},{IdOf(payee)}");
-        var withdrawn = await User.RunAsync($"vaultgrid key changes bundled --withdraw {IdOf(removal)}");
+        var withdrawn = await User.RunAsync($"vaultgrid key changes bundled --withdraw {IdOf(payee)}");
         Assert.Contains($"request {IdOf(both)} has this change too", withdrawn.Error, StringComparison.Ordinal);
         await ApproveAsync(both, 1);
         await ApproveAsync(await AskAsync(key, "price", Price("3100")), 1, 2);
@@ -216,9 +217,12 @@ public sealed class OpenChangeTests(LyingGrid grid, RunningApprover approver) : 
         var again = await NewestAsync(both);
         var outdated = await User.TryAsync($"vaultgrid approve {IdOf(both)} --yes --hash {both["hash"]} {As(2)}");
         Assert.Contains($"vaultgrid approve {IdOf(again)}", outdated.Error, StringComparison.Ordinal);
+        await Wait.UntilAsync("the part is filed again", async () => (await StatusAsync(removal)).RefiledAs is not null);
+        var part = await NewestAsync(removal);
 
-        await ApproveAsync(again, 2);
+        var approved = await User.RunAsync($"vaultgrid approve {IdOf(part)} --yes --hash {part["hash"]} {As(2)}");
 
+        Assert.Contains($"{Acme} is not paid since", approved.Output, StringComparison.Ordinal);
         Assert.Contains("removed the payee", await PayAsync("bundled", Acme), StringComparison.Ordinal);
         await User.FailAsync($"vaultgrid key changes bundled --withdraw {IdOf(again)}", "the quorum has removed");
     }
@@ -322,6 +326,9 @@ public sealed class OpenChangeTests(LyingGrid grid, RunningApprover approver) : 
         await approver.CallAsync($"{key}/freeze", new() { ["reason"] = "a leak" });
         var theft = await Real.FileInvoiceAsync("thawed");
         var early = await AskAsync(key, "lift", []);
+        var removal = await AskAsync(key, "remove-payee", new() { ["address"] = Acme });
+        await User.FailAsync($"vaultgrid key changes thawed --combine {IdOf(early)},{IdOf(removal)}", "approve it singly");
+        await approver.CallAsync($"{key}/changes/{IdOf(removal)}/withdraw", []);
         await User.RunAsync($"vaultgrid reject {IdOf(early)} --reason 'not yet' --yes {As(1)}");
 
         var lift = await AskAsync(key, "lift", []);
@@ -332,7 +339,7 @@ public sealed class OpenChangeTests(LyingGrid grid, RunningApprover approver) : 
         Assert.False((bool?)(await ReadAsync(lift))["isApprovable"]);
         Assert.DoesNotContain($"{IdOf(lift)}", (await User.RunAsync($"vaultgrid approve {As(3)}")).Output, StringComparison.Ordinal);
         await ApproveAsync(await AskAsync(key, "lift", []), 1, 2);
-        await UntilAsync(key, "done", "overtaken", "overtaken");
+        await UntilAsync(key, "done", "overtaken", "withdrawn", "overtaken");
     }
 
     private static string As(int admin) =>

@@ -57,6 +57,30 @@ public sealed class RemovalTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Change_that_leaves_its_payee_listed_brings_the_removal_itself_or_is_refused()
+    {
+        await ChangeAsync(Listing(Kept));
+        await ChangeAsync(Listing(Kept, Stolen));
+        var next = _policy.Following(_policy, keepsRequests: true).Value;
+
+        await _node.RefusesAsync(RefusalCode.PolicySuperseded, Change(round: 1), "ask for it again");
+        await _node.RefusesAsync(RefusalCode.PolicySuperseded, Change(round: 4), "ask for it again");
+        await _node.AskAsync(Change(round: 3));
+
+        _policy = next;
+        await _node.RefusesAsync(RefusalCode.PolicySuperseded, Payment(Stolen), "removed the payee");
+
+        PerformCall Change(ulong round) =>
+            _grid.Approved(
+                _grid.ChangePolicy(_key, _policy, next) with
+                {
+                    Removes = [new FreezeMark(null, round) { Payee = Stolen.Address }],
+                },
+                next.ToUtf8()
+            );
+    }
+
+    [Fact]
     public async Task Only_the_quorum_of_one_removal_counts()
     {
         var asked = Removing();
@@ -64,7 +88,7 @@ public sealed class RemovalTests : IAsyncLifetime
         [
             Removal((asked, 0)),
             Removal((asked, 0), (asked, 0)),
-            Removal((asked, 0), (asked with { Purpose = "another removal" }, 1)),
+            Removal((asked, 0), (asked with { Removes = [asked.Removes[0] with { Round = 0 }] }, 1)),
             Removal((asked, 0), (asked with { Removes = [] }, 1)),
             Removal((asked with { Key = default }, 0), (asked with { Key = default }, 1)),
             Removal((asked, 0), (asked, 1)) with

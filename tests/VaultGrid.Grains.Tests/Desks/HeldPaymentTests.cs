@@ -1,4 +1,5 @@
 using System.Reflection;
+using VaultGrid.Enclave.Contracts;
 using VaultGrid.Simulation;
 using static VaultGrid.Client.PaymentStates;
 
@@ -89,14 +90,33 @@ public sealed class HeldPaymentTests : PayingDeskTests
     }
 
     [Fact]
-    public async Task Speed_up_of_a_stopped_payment_cancels_it()
+    public async Task Stopped_payment_is_not_sped_up()
     {
         await OpenAsync("evm", handsInFrozen: true);
         await RejectAsync(await OfAdmin.CancelAsync(Hot, "theft", Stop, Cancellation).OrSetback());
 
-        var faster = await Wallet.SpeedUpAsync(Hot, "theft", new(), Cancellation).OrSetback();
+        var faster = await Wallet.SpeedUpAsync(Hot, "theft", new(), Cancellation);
 
-        Assert.True(faster.Transactions[^1].Cancels);
+        Assert.Contains("was stopped by", faster.Refusal?.Detail, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Payment_behind_a_stopped_one_stays_with_the_wallet_and_is_stopped_before_its_turn_by_a_removal()
+    {
+        await OpenAsync("evm+book", handsInFrozen: false);
+        var first = await AskAsync("first", givesWay: false);
+        await PayByOwnCallAsync("theft", "0.01");
+        await PayByOwnCallAsync("behind", "0.02");
+        await OfAdmin.CancelAsync(Hot, "theft", Stop, Cancellation).OrSetback();
+        await ApproveAsync(first);
+        await UntilAsync("first", Final);
+
+        await RemovePayeeAsync(staysListed: false);
+        await World.SleepAsync(30);
+
+        Assert.False(WasTheftSent);
+        Assert.StartsWith("the removal of", (await GetAsync("behind")).StoppedBy, StringComparison.Ordinal);
+        Assert.Contains("approve its cancellation", await AlarmAsync(), StringComparison.Ordinal);
     }
 
     [Theory]
@@ -139,8 +159,8 @@ public sealed class HeldPaymentTests : PayingDeskTests
         await UntilAsync("theft", Final);
     }
 
-    [Fact]
-    public async Task Freeze_that_the_database_has_lost_still_holds_a_signed_payment()
+    [Theory, InlineData(true), InlineData(false)]
+    public async Task Freeze_that_the_database_has_lost_still_holds_a_signed_payment(bool holdersTell)
     {
         await OpenAsync("evm", handsInFrozen: false);
         var site = Desk.Estate.Home;
@@ -150,12 +170,89 @@ public sealed class HeldPaymentTests : PayingDeskTests
             var copy = site.Database.Copy();
             await Scene.Freezing.BeginAsync(client: null);
             Desk.Estate.Troubles[Part.Grid].IsSet = true;
+            foreach (var enclave in Desk.Estate.Enclaves.Where(_ => !holdersTell))
+                enclave.Intercept = (kind, honest) =>
+                    kind == EnclaveCallKind.Freezes ? new Refusal(RefusalCode.EnclaveDetached, "late") : honest;
             await site.RestartAsync(() => site.Database.GoBackTo(copy));
             await InsistAsync("the account answers", () => Wallet.SendAsync(Hot, OrderOf("theft", "0.01"), Cancellation).OrSetback());
         });
         await World.SleepAsync(10);
 
-        Assert.Equal((ReasonKind.Frozen, false), ((await GetAsync("theft")).Reason?.Kind, WasTheftSent));
+        Assert.False(WasTheftSent);
+        Assert.Contains(holdersTell ? "is frozen until" : "too few holders", (await GetAsync("theft")).Detail, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Hung_holder_and_many_removals_keep_no_payment_from_leaving_after_a_restart()
+    {
+        await OpenAsync("evm+book", handsInFrozen: false);
+        var (site, others) = (
+            Desk.Estate.Home,
+            Enumerable.Range(200, PayeeRemoval.MaxPayees).Select(Chain.Ledger.StrangerAddress).ToList()
+        );
+        await Scene.Key.ChangeRoutinelyAsync(site, policy =>
+            RoutineChanges.AddPayees(policy, [.. others.Select(one => new NewPayee(one))])
+        );
+        await RefuseListedAsync(others);
+
+        await HandInAfterAsync(async () =>
+        {
+            Desk.Estate.Troubles[Part.Grid].IsSet = true;
+            await site.RestartAsync();
+            await World.SleepAsync(30);
+            Desk.Estate.Enclaves[2].Pause();
+        });
+        await World.SleepAsync(10);
+
+        Desk.Estate.Enclaves[2].Resume();
+        Assert.True(WasTheftSent);
+    }
+
+    [Theory, InlineData("four-holders"), InlineData("four-sites")]
+    public async Task Every_site_learns_a_removal_and_a_freeze_from_its_holders(string holders)
+    {
+        await OpenAsync($"evm+{holders}", handsInFrozen: false);
+        var (last, payee) = (Desk.Estate.Sites[^1], OrderOf("any", "1").To);
+        await Scene.Key.ChangeRoutinelyAsync(Desk.Estate.Home, policy => RoutineChanges.AddPayee(policy, payee, null, null));
+
+        await RefuseListedAsync([payee]);
+        await Scene.Freezing.BeginAsync(client: null);
+        await World.SleepAsync(1);
+
+        var told = await last.Grid.GetFreezesAsync(last.Cluster, Scene.Key.Key, Cancellation).OrSetback();
+        Assert.Equal((payee, 0), (Assert.Single(told.Removals!).Payee, told.Removals![0].Lacking.Count));
+        Assert.Empty(Assert.Single(told.Items).Lacking);
+    }
+
+    [Fact]
+    public async Task Removal_is_filed_again_without_the_parts_that_no_longer_fit()
+    {
+        await OpenAsync("evm+book", handsInFrozen: false);
+        var (site, payee) = (Desk.Estate.Home, OrderOf("any", "1").To);
+        var (basis, holders) = await Scene.Key.DescribeAsync(site);
+        KeyPolicy[] parts = [RoutineChanges.RemovePayee(basis, payee, null).Value, PolicyChanges.NextPrice(Scene, basis).Value];
+        var both = await Scene.Key.Changes.FileAsync(basis, PolicyMerge.Combine(basis, parts), holders);
+
+        var later = Model.Rules.PolicyPrice.Understand("ETH 3300 USD 2027-01-02").Value;
+        await Scene.Key.ChangeRoutinelyAsync(site, policy => RoutineChanges.SetPrices(policy, [later]));
+        await World.SleepAsync(5);
+
+        var ended = await site.Grid.GetRequestAsync(both, Cancellation).OrSetback();
+        Assert.Contains("a price of a later day; only its removal is filed again", ended.Refusal!.Detail, StringComparison.Ordinal);
+        var again = await Scene.Key.Changes.NewestAsync(both).OrSetback();
+        Assert.DoesNotContain(KeyPolicy.Parse(again.Document!.Value.Span).Value.Rules!.Addresses, entry => entry.Address == payee);
+    }
+
+    // As for a list's last address: the change takes only the next number.
+    private async Task RefuseListedAsync(List<string> payees)
+    {
+        var estate = Desk.Estate;
+        var (basis, holders) = await Scene.Key.DescribeAsync(estate.Home);
+        var next = basis.Following(basis, keepsRequests: true).Value;
+        var asked = estate.Admins.Papers.ChangePolicy(Scene.Key.Key, basis, next) with { Removes = PayeeRemoval.MarksFor(basis, payees) };
+        estate.Judge.Order.Executing(next);
+        await estate.Admins.EnactAsync(estate.Home, Administrators.For(asked, holders), next.ToUtf8());
+        estate.Judge.Order.Enacted(next);
     }
 
     private async Task RemovePayeeAsync(bool staysListed)

@@ -47,8 +47,9 @@ public sealed class PolicyEdit
     /// <summary>False where the change ends all signing requests that are open.</summary>
     public bool KeepsRequests => !_after.Kept.IsEmpty;
 
-    /// <summary>The addresses that are no payees afterwards.</summary>
-    public IEnumerable<string> RemovedPayees => _gone.Order(StringComparer.Ordinal);
+    /// <summary>The addresses that are no payees afterwards, in any spelling.</summary>
+    public IEnumerable<string> RemovedPayees =>
+        _gone.ExceptBy(PayeeLists.PayeesOf(_after).Select(RuleNames.MatchKeyOf), RuleNames.MatchKeyOf).Order(StringComparer.Ordinal);
 
     /// <summary>Such as <c>Add the payee acme</c>. Null for a change that does more, since nothing may hide behind a title.</summary>
     public string? Title =>
@@ -69,7 +70,7 @@ public sealed class PolicyEdit
         [
             .. Added,
             "",
-            .. RemovedPayees,
+            .. _gone.Order(StringComparer.Ordinal),
             .. Removed.Where(entry => !IsGone(entry, _before)),
             .. Prices,
             .. Enrolled,

@@ -49,6 +49,9 @@ public static class RequestHeadline
             DealKeyRequest deal => $"Create the key {deal.KeyId}, dealt to {clusters}",
             GenerateKeyRequest generate => $"Create the shared key {generate.KeyId}",
             ImportKeyRequest import => $"Hand a private key over to the new shared key {import.KeyId}",
+            ChangePolicyRequest { Removes: not [] } change
+                when NextOf(change, document, policy) is { } next && Differences.Between(policy!, next).IsEmpty =>
+                $"Stop paying {string.Join(", ", change.Removes.Select(mark => mark.Payee))} from {key}",
             ChangePolicyRequest change => EditOf(change, document, policy) switch
             {
                 { Title: { } title, Lifted: [] } => $"{title} for {key}",
@@ -83,11 +86,14 @@ public static class RequestHeadline
     }
 
     private static PolicyEdit? EditOf(ChangePolicyRequest change, ReadOnlySpan<byte> document, KeyPolicy? before) =>
+        NextOf(change, document, before) is { } after ? PolicyEdit.Between(before!, after) : null;
+
+    private static KeyPolicy? NextOf(ChangePolicyRequest change, ReadOnlySpan<byte> document, KeyPolicy? before) =>
         before is not null
         && before.Hash() == change.Replaces
         && KeyPolicy.Parse(document).Is(out var after, out _)
         && after.Hash() == change.NextPolicy
-            ? PolicyEdit.Between(before, after)
+            ? after
             : null;
 
     private static string Signing(SignRequest request, ImmutableArray<SigningReading> readings, KeyPolicy? policy, string key)

@@ -44,6 +44,24 @@ public static class PolicyMerge
         return all.Following(inForce, asked.All(next => next.KeepsRequests()));
     }
 
+    /// <summary>The successor of a policy without these payees; with them, where a list would lose its last address.</summary>
+    public static Outcome<KeyPolicy> Removing(KeyPolicy inForce, IEnumerable<FreezeMark> removals)
+    {
+        ArgumentNullException.ThrowIfNull(inForce);
+        var gone = removals.Select(mark => RuleNames.MatchKeyOf(mark.Payee!)).ToHashSet();
+        var next = inForce;
+        if (inForce.Rules is { } rules)
+        {
+            var left = rules.Addresses.RemoveAll(entry =>
+                gone.Contains(RuleNames.MatchKeyOf(entry.Address)) && !ListedPayee.IsForbidden(rules, entry.List)
+            );
+            if (PayeeLists.CheckNoneEmptied(rules, left) is null && rules.With(left, rules.Prices).Is(out var edited, out _))
+                next = inForce with { Rules = edited };
+        }
+
+        return next.Following(inForce, keepsRequests: true);
+    }
+
     // Its asker didn't know of the other change, and its approvers would take it for what they have read before.
     private static Refusal? CheckUndoesNothing(PolicyEdit edit, KeyPolicy basis, KeyPolicy onto)
     {

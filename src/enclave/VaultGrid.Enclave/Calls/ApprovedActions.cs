@@ -141,11 +141,15 @@ internal sealed class ApprovedActions(
             return refusal;
         if (!Replaces(request.Replaces, key.Policies.CurrentHash, "policy").Is(out _, out refusal))
             return refusal;
+
+        // It would be done, and its approvers would believe that the payee is refused.
+        if (!request.Removes.All(key.Policies.CanRemove))
+            return new Refusal(RefusalCode.PolicySuperseded, "the removal is not of a payee as this policy lists them: ask for it again");
         if (!Next(key.Policies, request.NextPolicy, call, state).Is(out var next, out refusal))
             return refusal;
 
         var changed = key.After([next.Record], next.Policies);
-        return new Step<Performed>(state with { Keys = state.Keys.With(changed) }, new Performed.Recorded(next.Record));
+        return new Step<Performed>(state.WithChanged(key, changed), new Performed.Recorded(next.Record));
     }
 
     private Outcome<Step<Performed>> ChangeAdmins(RequestDocument document, ChangeAdminsRequest request, PerformCall call, VaultState state)

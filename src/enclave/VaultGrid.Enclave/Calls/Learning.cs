@@ -122,6 +122,6 @@ internal sealed class Learning(
             return state;
         if (!policies.Learn(key, changes, state).Is(out var changed, out var refusal))
             return refusal;
-        return ReferenceEquals(changed, key) ? state : state with { Keys = state.Keys.With(changed) };
+        return ReferenceEquals(changed, key) ? state : state.WithChanged(key, changed);
     }
 }

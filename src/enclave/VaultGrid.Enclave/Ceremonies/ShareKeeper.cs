@@ -115,7 +115,7 @@ internal sealed class ShareKeeper(EnclaveClock clock, RestoreGate restores, Acti
                 Key = key,
                 Subject = $"{next.Birth.KeyId} policy {next.Policies.Current.Number}",
             };
-            return new Step<Done>(state with { Keys = state.Keys.With(next) }, default, Note: note);
+            return new Step<Done>(state.WithChanged(found.Value, next), default, Note: note);
         });
 
     /// <summary>A key that this enclave is a holder of, but missed the birth or sharing of.</summary>

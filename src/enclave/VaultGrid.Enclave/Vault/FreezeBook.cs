@@ -54,6 +54,19 @@ internal static class FreezeBookAccess
             return next == state.Freezes ? state : state.With(new FreezeBook(next));
         }
 
+        /// <summary>
+        /// The state with a key after more changes of its policy. Where those remove a payee who stays listed, no silo has to bring that.
+        /// </summary>
+        public VaultState WithChanged(VaultKey before, VaultKey after)
+        {
+            var news = after.Evidence.Changes.TakeLast(
+                (int)Math.Min(after.Policies.Current.Number - before.Policies.Current.Number, int.MaxValue)
+            );
+            var removals = news.SelectMany(change => PayeeRemoval.AllOf(change.Request, change.Approvals))
+                .Where(removal => after.Policies.CanRemove(removal.Mark));
+            return (state with { Keys = state.Keys.With(after) }).WithFreezes(FreezeSet.Of(removals));
+        }
+
         /// <summary>The state without the removals that policies have carried out, so that a payee can be added again.</summary>
         public VaultState WithoutCarriedOutRemovals()
         {
@@ -65,6 +78,10 @@ internal static class FreezeBookAccess
             return ReferenceEquals(left, state.Freezes) ? state : state.With(new FreezeBook(left));
         }
     }
+
+    /// <summary>True for a removal whose payee has been listed ever since the policy that it was written for.</summary>
+    public static bool CanRemove(this PolicyChain policies, FreezeMark mark) =>
+        mark.Round <= policies.Current.Number && !policies.HaveCarriedOut(mark);
 
     /// <summary>True for a removal whose payee some later policy doesn't list, even if the one in force does again.</summary>
     public static bool HaveCarriedOut(this PolicyChain policies, FreezeMark mark) =>

@@ -8,7 +8,7 @@ public interface IFreezesGrain : IGrainWithStringKey
     [Alias("freeze")]
     Task<Answer<FreezeReports>> FreezeAsync(ClusterId cluster, GivenFreeze freeze, CancellationToken cancellationToken);
 
-    /// <summary>Verifies and stores a freeze that another site brings to a holder of this one.</summary>
+    /// <summary>Verifies and stores a freeze or a removal that another site brings to a holder of this one.</summary>
     [Alias("hear")]
     Task HearAsync(GivenFreeze freeze, CancellationToken cancellationToken);
 
@@ -17,6 +17,10 @@ public interface IFreezesGrain : IGrainWithStringKey
     /// <param name="cancellationToken">Gives up waiting.</param>
     [Alias("spread")]
     Task<Answer<FreezeReports>> SpreadAsync(Hash256? key, CancellationToken cancellationToken);
+
+    /// <summary>Takes in the freezes that a key's holders at this site have; <c>grid.unavailable</c> if too few answer.</summary>
+    [Alias("recall")]
+    Task<Answer<FreezeReports>> RecallAsync(ClusterId cluster, Hash256 key, CancellationToken cancellationToken);
 
     /// <summary>All freezes as they are stored. No node is asked.</summary>
     [Alias("list")]

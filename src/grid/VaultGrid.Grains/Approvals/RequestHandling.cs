@@ -36,7 +36,7 @@ internal sealed class RequestHandling(
         if (await changes.CheckBasisAsync(stored.Request, report, cancellationToken) is { } unfounded)
             return unfounded;
         var approved = await gathering.AddAsync(stored, report, [approval], cancellationToken);
-        _ = await removals.ActAsync(stored, cancellationToken);
+        await removals.ActAsync(stored, cancellationToken);
         return approved;
     }
 
@@ -47,8 +47,6 @@ internal sealed class RequestHandling(
                 return refusal;
             if (await filing.ClosedAsync(stored, report, cancellationToken) is { } closed)
                 return closed;
-            if (await removals.ActFirstAsync(stored, cancellationToken) is { } unstored)
-                return unstored;
             return await execution.ExecuteAsync(stored, report, tried: null, cancellationToken);
         });
 
@@ -63,7 +61,7 @@ internal sealed class RequestHandling(
             if (
                 IsRefiledRemoval(stored) && (await gathering.AddAsync(stored, report, command.Approvals, cancellationToken)).Refusal is null
             )
-                _ = await removals.ActAsync(stored, cancellationToken);
+                await removals.ActAsync(stored, cancellationToken);
             if (await filing.ClosedAsync(stored, report, cancellationToken) is { } closed)
                 return closed;
 
@@ -72,8 +70,6 @@ internal sealed class RequestHandling(
                 return stored.Report!;
             if (!(await gathering.AddAsync(stored, report, command.Approvals, cancellationToken)).Is(out report, out refusal))
                 return refusal;
-            if (await removals.ActFirstAsync(stored, cancellationToken) is { } unstored)
-                return unstored;
 
             // What an enclave said of the same approvals holds; of fewer it would say something else.
             var areSame = stored.Approvals.Length == command.Approvals.Length;
@@ -83,7 +79,7 @@ internal sealed class RequestHandling(
     /// <summary>Stores what time and other changes have made of the request.</summary>
     public async Task<Answer<RequestReport>> SettleAsync(StoredRequest stored, CancellationToken cancellationToken)
     {
-        _ = await removals.ActAsync(stored, cancellationToken);
+        await removals.ActAsync(stored, cancellationToken);
         _ = await changes.SettleAsync(stored, cancellationToken);
         return await stored.SettleAsync();
     }

@@ -1,11 +1,12 @@
 using Orleans.Concurrency;
+using VaultGrid.Grains.Freezes;
 using VaultGrid.Grains.Wallets;
 
 namespace VaultGrid.Grains.Bridges;
 
 /// <summary>Lets calls in to the wallet, as many as the grid can take. On every silo as often as needed.</summary>
 [StatelessWorker, Reentrant]
-internal sealed partial class WalletBridgeGrain(BridgeAdmission admission, IWalletStore store, WalletChains chains)
+internal sealed partial class WalletBridgeGrain(BridgeAdmission admission, IWalletStore store, WalletChains chains, FreezeView freezes)
     : Grain,
         IWalletBridgeGrain
 {
@@ -71,15 +72,17 @@ internal sealed partial class WalletBridgeGrain(BridgeAdmission admission, IWall
         ReadAsync<WalletPage<PayeeReport>>(
             account,
             async found =>
-                found.Key is null
-                    ? new WalletPage<PayeeReport>([])
-                    : (await WalletKey.FindAsync(GrainFactory, found, null, cancellationToken)).Then(key =>
-                        chains
-                            .Find(found.Chain)
-                            .Then<WalletPage<PayeeReport>>(chain => new WalletPage<PayeeReport>(
-                                new AddressBook(key.Policy.Rules, chain).Entries
-                            ))
-                    ),
+            {
+                if (found.Key is not { } hash)
+                    return new WalletPage<PayeeReport>([]);
+                if (!(await WalletKey.FindAsync(GrainFactory, found, null, cancellationToken)).Is(out var key, out var refusal))
+                    return refusal;
+                if (!chains.Find(found.Chain).Is(out var chain, out refusal))
+                    return refusal;
+                var standing = await freezes.KnownOfAsync(hash);
+                var listed = new AddressBook(key.Policy.Rules, chain).Entries;
+                return new WalletPage<PayeeReport>(listed.RemoveAll(entry => standing.HasRemoved(entry.Address)));
+            },
             cancellationToken
         );
 

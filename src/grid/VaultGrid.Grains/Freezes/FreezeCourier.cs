@@ -35,18 +35,27 @@ internal sealed class FreezeCourier(
         ];
     }
 
+    /// <summary>A key's freezes at each of these holders that answers.</summary>
+    public async Task<List<FreezeSet>> CollectAsync(Hash256 key, IEnumerable<NodeId> holders)
+    {
+        var answers = await Task.WhenAll(holders.Select(node => AskAsync(node, new FreezesCall(), options.Value.StatusTimeout)));
+        return [.. answers.Where(answer => answer.Refusal is null).Select(answer => answer.Value.OfKey(key))];
+    }
+
     /// <summary>Who must have a key's freezes, and how many of them may lie.</summary>
-    public async Task<(ImmutableArray<NodeId> Nodes, int Faulty)> HoldersAsync(Hash256 key, ClusterId cluster)
+    public async Task<FreezeHolders> HoldersAsync(Hash256 key, ClusterId cluster)
     {
         var shared = await grains.GetGrain<ISharedKeyGrain>(key.ToString()).GetKnownAsync(CancellationToken.None);
         if (shared.ToOutcome().Then(report => EnclaveDocuments.Certified(report.Certified.Span)).Is(out var certified, out _))
-            return ([.. certified.Version.Holders.Select(holder => holder.Node)], certified.Version.Faulty);
+            return Of([.. certified.Version.Holders.Select(holder => holder.Node)], certified.Version.Faulty);
 
         var found = await grains.GetGrain<IClusterBridgeGrain>(cluster.ToString()).FindKeyAsync(key, CancellationToken.None);
         var nodes = new List<NodeId>();
         foreach (var holding in found.Value?.Threshold?.Clusters ?? [cluster])
             nodes.AddRange((await members.AmongAsync(await ReportsAsync(holding), CancellationToken.None)).Select(member => member.Node));
-        return ([.. nodes], 0);
+        return Of([.. nodes], faulty: 0);
+
+        FreezeHolders Of(ImmutableArray<NodeId> all, int faulty) => new(all, [.. all.Where(sites.IsLocal)], faulty);
     }
 
     /// <summary>Brings a freeze to holders, and answers those that store it. A new one is waited for even where a witness hangs.</summary>
@@ -77,3 +86,9 @@ internal sealed class FreezeCourier(
             : new Refusal(RefusalCode.EnclaveDetached, $"node {node} did not answer in time");
     }
 }
+
+/// <summary>The nodes that must have a key's freezes.</summary>
+/// <param name="All">Those at all sites.</param>
+/// <param name="Local">Those at this site. No other tells this grid which freezes it has.</param>
+/// <param name="Faulty">How many may lie.</param>
+internal sealed record FreezeHolders(ImmutableArray<NodeId> All, ImmutableArray<NodeId> Local, int Faulty);

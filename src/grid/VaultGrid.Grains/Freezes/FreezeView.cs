@@ -23,6 +23,8 @@ internal sealed class FreezeView(
     // While the grain's silo is being replaced, keys that aren't frozen sign on by the last copy.
     private static readonly TimeSpan PatienceAfterFailure = TimeSpan.FromMilliseconds(100);
 
+    private static readonly Refusal Unsure = new(RefusalCode.GridUnavailable, "the silo can't tell now whether the key is frozen");
+
     // For each key, the start of the grain that has asked its holders.
     private readonly ConcurrentDictionary<Hash256, DateTimeOffset?> _recalled = new();
     private volatile Snapshot _snapshot = new(FreezeSet.None, Generation: -1, 0, IsSure: true);
@@ -71,26 +73,29 @@ internal sealed class FreezeView(
     public async ValueTask<Outcome<FreezeSet>> SurelyOfAsync(Hash256 key)
     {
         var known = await RenewedAsync();
-        return known.IsSure
-            ? known.Freezes.OfKey(key)
-            : new Refusal(RefusalCode.GridUnavailable, "the silo can't tell now whether the key is frozen");
+        return known.IsSure ? known.Freezes.OfKey(key) : Unsure;
     }
 
     /// <summary>
     /// Has the holders tell a key's freezes, once after each start of the grain: a failover may have lost one from the database.
     /// </summary>
-    public async ValueTask<bool> TryRecallAsync(Hash256 key)
+    /// <returns>Why that isn't done yet.</returns>
+    public async ValueTask<Refusal?> RecallAsync(ClusterId cluster, Hash256 key)
     {
-        var started = (await RenewedAsync()).GrainStarted;
-        if (_recalled.GetValueOrDefault(key) == started)
-            return true;
-        var spreading = Grain.SpreadAsync(key, CancellationToken.None);
-        await spreading.EndsWithinAsync(options.Value.EnclaveTimeout + (4 * options.Value.StatusTimeout), time, CancellationToken.None);
-        if (!spreading.IsCompletedSuccessfully)
-            return false;
+        var known = await RenewedAsync();
+        if (!known.IsSure)
+            return Unsure;
+        if (_recalled.GetValueOrDefault(key) == known.GrainStarted)
+            return null;
+        var recalling = Grain.RecallAsync(cluster, key, CancellationToken.None);
+        await recalling.EndsWithinAsync(options.Value.EnclaveTimeout, time, CancellationToken.None);
+        if (!recalling.IsCompletedSuccessfully)
+            return Unsure;
+        if ((await recalling).Refusal is { } untold)
+            return untold.ToRefusal();
         Outdate();
-        _recalled[key] = started;
-        return true;
+        _recalled[key] = known.GrainStarted;
+        return null;
     }
 
     /// <summary>Refuses a lift that holders would take for the end of a freeze which came after it; <c>state.conflict</c>.</summary>

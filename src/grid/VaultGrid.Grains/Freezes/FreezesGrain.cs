@@ -47,12 +47,30 @@ internal sealed class FreezesGrain(
 
     public async Task HearAsync(GivenFreeze freeze, CancellationToken cancellationToken)
     {
-        // A removal could be a replay, so it takes more holders than may lie.
         var heard = freeze.Read();
-        if (heard.Mark.Payee is not null || kept.State.Covers(heard) || await AdmittingAsync(heard) is not (var cluster, var policy))
+        if (kept.State.Covers(heard) || await AdmittingAsync(heard) is not (var cluster, var policy))
             return;
-        if (await CheckCertificateAsync(FreezeCheck.Under(policy, heard).Value) is null && CheckRound(heard, policy) is null)
+
+        // A removal could be a replay, which only holders can tell.
+        if (heard.Mark.Payee is not null)
+            _ = await RecallAsync(cluster, heard.Key, cancellationToken);
+        else if (await CheckCertificateAsync(FreezeCheck.Under(policy, heard).Value) is null && CheckRound(heard, policy) is null)
             await ChangeAsync(state => state.WithoutLifted(heard.Key, policy).With(heard, cluster, policy, time.GetUtcNow()));
+    }
+
+    public async Task<Answer<FreezeReports>> RecallAsync(ClusterId cluster, Hash256 key, CancellationToken cancellationToken)
+    {
+        var holders = await courier.HoldersAsync(key, cluster);
+        var told = await courier.CollectAsync(key, holders.Local);
+        List<KeyFreeze> heard = [.. told.SelectMany(freezes => freezes.All)];
+        var policy = Unknown(heard).Any() ? await PolicyAsync(key, cluster) : null;
+        if (policy is not null)
+            await TakeInAsync(heard, cluster, policy, holders);
+
+        // A site with few holders goes on without them, as its key does.
+        return told.Count < Math.Min(holders.Faulty + 1, holders.Local.Length - holders.Faulty) || (policy is null && Unknown(heard).Any())
+            ? new Refusal(RefusalCode.GridUnavailable, "too few holders tell now whether the key is frozen")
+            : new FreezeReports([.. kept.State.Of(key)]);
     }
 
     public async Task<Answer<FreezeReports>> SpreadAsync(Hash256? key, CancellationToken cancellationToken)
@@ -80,33 +98,46 @@ internal sealed class FreezesGrain(
             return [.. kept.State.Of(key), .. Unknown(heard).Select(freeze => FreezesState.ReportOf(freeze, cluster, time.GetUtcNow()))];
 
         await ChangeAsync(state => state.WithoutLifted(key, policy));
-        var (holders, faulty) = await courier.HoldersAsync(key, cluster);
-
-        // A removal stays well signed after its payee was added again, so only more holders than may lie show that it stands.
-        bool MayStand(KeyFreeze freeze) =>
-            !freeze.Mark.IsEndedBy(policy) && (freeze.Mark.Payee is null || heard.Count(told => told.Mark == freeze.Mark) > faulty);
-
-        // One node may lie. Holders also know the earlier policies, under which a freeze may have been signed.
-        foreach (var freeze in Unknown(heard).Where(MayStand))
-        {
-            if (FreezeCheck.Under(policy, freeze).Refusal is null || (await courier.BringAsync(freeze, holders)).Length > faulty)
-                await ChangeAsync(state => state.With(freeze, cluster, policy, time.GetUtcNow()));
-        }
+        var holders = await courier.HoldersAsync(key, cluster);
+        await TakeInAsync([.. heard], cluster, policy, holders);
+        if (!isNew)
+            await Task.WhenAll(kept.State.Of(key).Where(report => report.Mark().Payee is not null).Select(DropIfCarriedOutAsync));
+        return await Task.WhenAll(kept.State.Of(key).Select(BringAsync));
 
         // This grid may have missed the policy between a payee's removal and their return.
-        foreach (var removal in kept.State.Of(key).Where(report => report.Mark().Payee is not null && !isNew))
+        async Task DropIfCarriedOutAsync(FreezeReport removal)
         {
-            if (await courier.CountCarriedOutAsync(removal.Freeze.Read(), holders) > faulty)
+            if (await courier.CountCarriedOutAsync(removal.Freeze.Read(), holders.All) > holders.Faulty)
                 await ChangeAsync(state => state with { All = state.All.Remove(removal) });
         }
 
-        return await Task.WhenAll(kept.State.Of(key).Select(BringAsync));
-
         async Task<FreezeReport> BringAsync(FreezeReport report)
         {
-            var storing = await courier.BringAsync(report.Freeze.Read(), holders, isNew);
-            return report with { Holders = storing, Lacking = holders.RemoveRange(storing) };
+            var storing = await courier.BringAsync(report.Freeze.Read(), holders.All, isNew);
+            return report with { Holders = storing, Lacking = holders.All.RemoveRange(storing) };
         }
+    }
+
+    // One node may lie. Holders also know the earlier policies, under which a freeze may have been signed.
+    private async Task TakeInAsync(List<KeyFreeze> heard, ClusterId cluster, KeyPolicy policy, FreezeHolders holders)
+    {
+        foreach (var freeze in Unknown(heard).Where(MayStand))
+        {
+            if (
+                FreezeCheck.Under(policy, freeze).Refusal is null
+                || (await courier.BringAsync(freeze, holders.All)).Length > holders.Faulty
+            )
+                await ChangeAsync(state => state.With(freeze, cluster, policy, time.GetUtcNow()));
+        }
+
+        // A removal stays well signed after its payee was added again, so only more holders than may lie show that it stands.
+        // A site with fewer believes its own.
+        bool MayStand(KeyFreeze freeze) =>
+            !freeze.Mark.IsEndedBy(policy)
+            && (
+                freeze.Mark.Payee is null
+                || heard.Count(told => told.Mark == freeze.Mark) >= Math.Min(holders.Faulty + 1, holders.Local.Length)
+            );
     }
 
     // What most nodes tell comes first.

@@ -83,12 +83,20 @@ internal sealed class SiteBridgeGrain(OtherSites sites, IOptions<GridGrainOption
         if (!_gates.ContainsKey(node) && !(await AttachedAsync(cancellationToken)).Nodes.Contains(node))
             return new Refusal(RefusalCode.EnclaveDetached, $"no silo has an enclave of node {node}");
 
-        // This site's silo stops too, also if its holder hangs.
-        if ((EnclaveCallKind)message.Kind == EnclaveCallKind.Freeze && GuardedEnclave.TryOpen(message.Body, FreezeCall.Read, out var call))
-            GrainFactory.GetGrain<IFreezesGrain>(IGridGrain.Key).HearAsync(new(call.Freeze.ToString()), CancellationToken.None).Ignore();
-
         // A call that was given up may still reach the enclave, so it counts until it is answered.
-        return await GateOf(node).PassAsync(site, message, CancellationToken.None);
+        var passing = GateOf(node).PassAsync(site, message, CancellationToken.None);
+
+        // This site's silo stops too: for a freeze also if its holder hangs, and for a removal once its holder has taken that.
+        if ((EnclaveCallKind)message.Kind == EnclaveCallKind.Freeze && GuardedEnclave.TryOpen(message.Body, FreezeCall.Read, out var call))
+        {
+            if (call.Freeze.Mark.Payee is null || (await passing).Refusal is null)
+                GrainFactory
+                    .GetGrain<IFreezesGrain>(IGridGrain.Key)
+                    .HearAsync(new(call.Freeze.ToString()), CancellationToken.None)
+                    .Ignore();
+        }
+
+        return await passing;
     }
 
     // For the whole cluster: the caller learns from it which nodes there are.

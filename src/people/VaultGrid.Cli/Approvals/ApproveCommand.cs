@@ -59,7 +59,8 @@ internal sealed class ApproveCommand()
             run.Grid.ApproveAsync(request.Id, ApprovalFile.ForGrid(approval), run.Cancellation).OrEnd()
         );
         json["status"] = await ListedRequests.JsonAsync(run, status, request.File);
-        return report.Field("the request has", status.Approvals == 1 ? "1 approval" : $"{status.Approvals} approvals");
+        report.Field("the request has", status.Approvals == 1 ? "1 approval" : $"{status.Approvals} approvals");
+        return await ChangeContext.AddRemovalsAsync(run, report, request);
     }
 
     // An id is the requester's choice and binds no bytes: a relay can answer with any request under it. Only a reader or a hash notices.

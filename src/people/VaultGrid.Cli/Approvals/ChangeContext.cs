@@ -1,4 +1,5 @@
 using VaultGrid.Cli.Approvers;
+using VaultGrid.Cli.Keys;
 
 namespace VaultGrid.Cli.Approvals;
 
@@ -20,5 +21,16 @@ internal static class ChangeContext
         {
             report.Field("warning", $"the grid doesn't tell what will leave: {untold.Message}");
         }
+    }
+
+    /// <summary>Says which of a change's removals act. Other requests' approvals count for those too.</summary>
+    public static async Task<Report> AddRemovalsAsync(Invocation run, Report report, PendingRequest request)
+    {
+        if (request.File.Request.Request is not ChangePolicyRequest { Removes: not [] } change)
+            return report;
+        var told = await KnownFreezes.FollowAsync(run, change.Cluster, change.Key, policy: default);
+        foreach (var removal in (told?.Removals ?? []).Where(removal => change.Removes.Any(mark => mark.Payee == removal.Payee)))
+            report.Field("removed", KnownFreezes.Describe(removal));
+        return report;
     }
 }

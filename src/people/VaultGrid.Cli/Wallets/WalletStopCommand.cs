@@ -1,6 +1,7 @@
 using System.Text.Json;
 using VaultGrid.Cli.Approvals;
 using VaultGrid.Cli.Keys;
+using VaultGrid.Client;
 using VaultGrid.Client.Json;
 
 namespace VaultGrid.Cli.Wallets;
@@ -22,6 +23,7 @@ internal sealed class WalletStopCommand : LeafCommand
     protected override async Task<Report> RunAsync(Invocation run)
     {
         using var sitting = new Sitting(run, _admin);
+        run.CallsAsAdmin = !run.IsGiven(CommonOptions.ClientCertificate);
         var payment = await OpenPayments.StopAsync(run, run.Get(_account), run.Get(_id));
         var report = new Report(JsonSerializer.SerializeToNode(payment, VaultGridJson.Answers.PaymentStatus)!.AsObject())
             .Line($"payment {payment.Id} is stopped")
@@ -30,6 +32,10 @@ internal sealed class WalletStopCommand : LeafCommand
             return report;
         if (payment.RequestId is { } request && payment.Reason?.Kind == ReasonKind.ApprovalsMissing)
             report.Line($"its cancellation needs approvals: 'vaultgrid approve {request}'");
-        return report.Line("whoever has its signed transaction can still send it: don't refund or pay again before it is 'cancelled'");
+        var risk =
+            payment.State == PaymentStates.Signed
+                ? "whoever has its signed transaction can still send it"
+                : "blockchain nodes have it already, so a block may take it first";
+        return report.Line($"{risk}: don't refund or pay again before it is 'cancelled'");
     }
 }

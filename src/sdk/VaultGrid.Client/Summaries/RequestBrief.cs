@@ -89,7 +89,7 @@ public sealed record RequestBrief(
                 facts.Add(
                     new SummaryLine(
                         "at once",
-                        $"with the quorum's approvals, nothing more is signed for {mark.Payee}, whichever change comes first"
+                        $"nothing more is signed for {mark.Payee} once a quorum has approved this or another request to remove it"
                     )
                 );
             if (context.Status?.State == "open" && context.HasOvertaken(next))

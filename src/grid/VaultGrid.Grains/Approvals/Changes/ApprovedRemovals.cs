@@ -14,20 +14,19 @@ internal sealed class ApprovedRemovals(
 )
 {
     /// <summary>Does nothing for another request, and for too few approvals. It may be repeated.</summary>
-    /// <returns>Why the grid has not taken an approved removal.</returns>
-    public async Task<Refusal?> ActAsync(StoredRequest stored, CancellationToken cancellationToken)
+    public async Task ActAsync(StoredRequest stored, CancellationToken cancellationToken)
     {
         if (stored.Report is null || stored.Request is not ChangePolicyRequest { Removes: not [] } change)
-            return null;
-        var line = await LineAsync(stored.Record, cancellationToken);
-        if (RequestDecisions.At(line[0].Report!, time.GetUtcNow()).State != RequestState.Open)
-            return null;
+            return;
+        if (stored.Report is { State: not RequestState.Open, RefiledAs: null })
+            return;
         if (await policies.InForceAsync(grains, change.Key, stored.Clusters, cancellationToken) is not { } inForce)
-            return new Refusal(RefusalCode.GridUnavailable, "no node tells the key's policy now");
+            return;
 
-        var approvals = ApprovalsOf(line);
+        var lines = await OpenLinesAsync(change.Key, stored.Record, cancellationToken);
         var removals = change
-            .Removes.Select(mark => PayeeRemoval.Of(change.Key, mark, approvals))
+            .Removes.Select(mark => RemovalOf(change.Key, mark, lines))
+            .OfType<KeyFreeze>()
             .Where(removal => !removal.Mark.IsEndedBy(inForce) && FreezeCheck.Under(inForce, removal).Refusal is null);
         var freezes = grains.GetGrain<IFreezesGrain>(IGridGrain.Key);
 
@@ -36,27 +35,52 @@ internal sealed class ApprovedRemovals(
             removals.Select(one => freezes.FreezeAsync(change.Cluster, new(one.ToString()), CancellationToken.None))
         );
         bringing.Ignore();
-        var hasEnded = await bringing.EndsWithinAsync(options.Value.StatusTimeout, time, cancellationToken);
-        return hasEnded ? (await bringing).Select(answer => answer.Refusal?.ToRefusal()).FirstOrDefault(why => why is not null) : null;
+        if (await bringing.EndsWithinAsync(options.Value.StatusTimeout, time, cancellationToken))
+            await bringing;
     }
 
-    /// <summary>Before an execution: a change that leaves its payee listed must not be done before the removal is stored.</summary>
-    public async Task<Refusal?> ActFirstAsync(StoredRequest stored, CancellationToken cancellationToken) =>
-        stored is { Report: { } report, Request: ChangePolicyRequest { Removes: not [] } change }
-        && KeyPolicy.Parse(report.Document.Span).Is(out var next, out _)
-        && !change.Removes.All(mark => mark.IsEndedBy(next))
-            ? await ActAsync(stored, cancellationToken)
-            : null;
+    // Administrators may have chosen different requests for it, such as a combined one and its part.
+    private static KeyFreeze? RemovalOf(Hash256 key, FreezeMark payee, List<List<RequestRecord>> lines)
+    {
+        var asking = (
+            from line in lines
+            from mark in MarksOf(line[0])
+            where mark.HasSubjectOf(payee)
+            select (Line: line, Mark: mark)
+        ).ToList();
+        if (asking is [])
+            return null;
+        var approvals = asking.SelectMany(one => ApprovalsOf(one.Line, one.Mark)).DistinctBy(one => one.By).Select(one => one.Approval);
+        return PayeeRemoval.Of(key, asking.MinBy(one => one.Mark.Round).Mark, [.. approvals]);
+    }
 
     // Whoever has rejected a later request has taken back the approval of an earlier one.
-    private static List<RemovalApproval> ApprovalsOf(List<RequestRecord> line) =>
-        [
-            .. line.SelectMany(record => record.Approvals, (record, given) => (record.Report!.Request, Given: given))
-                .Select(one => (one.Request, one.Given, By: RoleCertificate.Parse(one.Given.Certificate.Span).Value.Identity.Uri))
-                .Where(one => !line.Exists(record => record.Report!.IsRejectedBy(one.By)))
-                .DistinctBy(one => one.By)
-                .Select(one => new RemovalApproval(one.Request, new Approval(one.Given.Certificate, one.Given.Signature))),
-        ];
+    private static IEnumerable<(string By, RemovalApproval Approval)> ApprovalsOf(List<RequestRecord> line, FreezeMark mark) =>
+        from record in line
+        where MarksOf(record).Contains(mark)
+        from given in record.Approvals
+        let admin = RoleCertificate.Parse(given.Certificate.Span).Value.Identity.Uri
+        where !line.Exists(other => other.Report!.IsRejectedBy(admin))
+        select (admin, new RemovalApproval(record.Report!.Request, new Approval(given.Certificate, given.Signature)));
+
+    private static ImmutableArray<FreezeMark> MarksOf(RequestRecord record) =>
+        RequestDocument.Parse(record.Report!.Request.Span).Value.Request is ChangePolicyRequest change ? change.Removes : [];
+
+    // The lines of the key's open removals. The record of the request at hand may be newer than the stored one.
+    private async Task<List<List<RequestRecord>>> OpenLinesAsync(Hash256 key, RequestRecord known, CancellationToken cancellationToken)
+    {
+        var now = time.GetUtcNow();
+        List<List<RequestRecord>> lines = [await LineAsync(known, cancellationToken)];
+        foreach (var filed in (await grains.ChangesOf(key).ListAsync(cancellationToken)).Changes.Where(filed => filed.OpenUntil >= now))
+        {
+            if (lines.Exists(line => line.Exists(record => record.Report!.RequestId == filed.Request)))
+                continue;
+            if (await records.FindAsync(filed.Request, cancellationToken) is { Report: not null } other && MarksOf(other) is not [])
+                lines.Add(await LineAsync(other, cancellationToken));
+        }
+
+        return lines.FindAll(line => RequestDecisions.At(line[0].Report!, now).State == RequestState.Open);
+    }
 
     // All requests of one removal, newest first.
     private async Task<List<RequestRecord>> LineAsync(RequestRecord known, CancellationToken cancellationToken)

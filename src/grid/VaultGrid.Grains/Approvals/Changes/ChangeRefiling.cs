@@ -6,7 +6,7 @@ namespace VaultGrid.Grains.Approvals;
 internal sealed class ChangeRefiling(IGrainFactory grains, FiledChangeList filed)
 {
     /// <summary>The new request, or why there is none. A repetition files nothing more.</summary>
-    public async Task<Outcome<RequestId>> FileAsync(OpenChange change, RequestReport report, CancellationToken cancellationToken)
+    public async Task<Outcome<Refiled>> FileAsync(OpenChange change, RequestReport report, CancellationToken cancellationToken)
     {
         // Its filer has the bytes, and would wait for those. A removal must not wait for anybody.
         if (!report.ExecutesWhenApproved && change.Request.Removes.IsEmpty)
@@ -17,9 +17,10 @@ internal sealed class ChangeRefiling(IGrainFactory grains, FiledChangeList filed
             return new Refusal(RefusalCode.PolicySuperseded, "that change has prices which were asked for later");
         var rebased = PolicyMerge.Rebase(basis, change.Next, change.InForce);
 
-        // A list can't lose its last address, but holders can refuse that payee all the same.
-        if (rebased.Refusal is not null && !change.Request.Removes.IsEmpty)
-            rebased = change.InForce.Following(change.InForce, keepsRequests: true);
+        // A removal goes on without the parts that no longer fit. One that left its payee listed may take them out now.
+        var unfit = rebased.Refusal;
+        if (!change.Request.Removes.IsEmpty && (unfit is not null || PolicyEdit.Between(basis, change.Next) is null))
+            rebased = PolicyMerge.Removing(change.InForce, change.Request.Removes);
         if (!rebased.Is(out var next, out var refusal))
             return refusal;
 
@@ -31,7 +32,7 @@ internal sealed class ChangeRefiling(IGrainFactory grains, FiledChangeList filed
             return unfiled.ToRefusal();
         if (twin is not { ExecutesWhenApproved: true })
             _ = await grains.Request(id).ExecuteWhenApprovedAsync(new ExecutionWish(report.Executor), cancellationToken);
-        return id;
+        return new Refiled(id, unfit);
 
         // A crash may have come between the filing and the old request's end, and another change since.
         bool IsTwin(RequestReport other) =>
@@ -67,3 +68,8 @@ internal sealed class ChangeRefiling(IGrainFactory grains, FiledChangeList filed
         };
     }
 }
+
+/// <summary>The request that takes an overtaken one's place.</summary>
+/// <param name="Id">Its id.</param>
+/// <param name="Unfit">Why it has only the removal; null where it has the whole change.</param>
+internal sealed record Refiled(RequestId Id, Refusal? Unfit);

@@ -38,10 +38,14 @@ internal sealed class OpenChanges(
 
         if (isWanted)
         {
-            var again = await refiling.FileAsync(change, report, cancellationToken);
-            report = again.Is(out var id, out var unfit) ? report with { RefiledAs = id } : report;
-            var kept = change.Request.Removes.IsEmpty ? "" : ", and its approvals still count for the removal";
-            why += unfit is null ? $"; it is filed again as request {id}{kept}" : $", and {unfit.Detail}; ask for it again";
+            var isFiled = (await refiling.FileAsync(change, report, cancellationToken)).Is(out var again, out var unfiled);
+            report = report with { RefiledAs = again?.Id };
+            why +=
+                !isFiled ? $", and {unfiled!.Detail}; ask for it again"
+                : again!.Unfit is { } unfit ? $", and {unfit.Detail}; only its removal is filed again, as request {again.Id}"
+                : $"; it is filed again as request {again.Id}";
+            if (isFiled && !change.Request.Removes.IsEmpty && !stored.Approvals.IsEmpty)
+                why += ", and its approvals still count for the removal";
         }
 
         var ended = new Refusal(RefusalCode.PolicySuperseded, why);
@@ -74,7 +78,7 @@ internal sealed class OpenChanges(
             return report;
         if (RejectionDecisions.WhyTooLate(report, stored.Request, hasQuorum: true, wasSent: stored.Record.Tried is not null) is { } late)
             return late;
-        if ((await freezes.KnownOfAsync(change.Key)).All.FirstOrDefault(one => change.Removes.Contains(one.Mark)) is { } acting)
+        if ((await freezes.KnownOfAsync(change.Key)).All.FirstOrDefault(one => change.Removes.Any(one.Mark.HasSubjectOf)) is { } acting)
             return new Refusal(
                 RefusalCode.StateConflict,
                 $"the quorum has removed {acting.Mark.Subject} already; to pay it again, let this change take effect, and add it anew"

@@ -56,6 +56,7 @@ internal sealed class AccountPoller(ActiveAccount account, TimeProvider time)
         if (isFullPoll)
         {
             await account.Policy.ApplyChangesAsync(cancellationToken);
+            await account.Sending.StopRemovedAsync();
             await account.Verdicts.ApplyToWaitingAsync(cancellationToken);
         }
 

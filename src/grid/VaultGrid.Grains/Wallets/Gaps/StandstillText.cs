@@ -32,6 +32,8 @@ internal static class StandstillText
             return "which a freeze holds up: have the quorum lift the freeze";
         if (reason?.Kind == ReasonKind.InsufficientFunds)
             return $"which the balance can't cover: send {blocker.Coin.Symbol} to {account.Address}";
+        if (reason?.Kind == ReasonKind.ApprovalsMissing && blocker.IsStopped())
+            return $"which was stopped: approve its cancellation, request {blocker.AwaitedRequest()}";
         if (reason?.Kind == ReasonKind.ApprovalsMissing)
             return $"which waits for approvals: approve or reject request {blocker.AwaitedRequest()}";
 

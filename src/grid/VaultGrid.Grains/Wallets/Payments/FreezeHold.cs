@@ -9,50 +9,43 @@ namespace VaultGrid.Grains.Wallets;
 internal sealed class FreezeHold(FreezeView freezes, AccountPolicyReader terms, AccountState state)
 {
     /// <summary>Stops the payments to removed payees, and has the held ones say why they wait. Answers which are held.</summary>
-    public async ValueTask<Predicate<Payment>> ApplyAsync(IReadOnlyList<Payment> signed)
+    public ValueTask<Predicate<Payment>> ApplyAsync(IReadOnlyList<Payment> signed) => ApplyAsync(signed, unrecalled: null);
+
+    /// <summary>Only stops the payments to removed payees.</summary>
+    public async Task StopRemovedAsync(IEnumerable<Payment> payments)
     {
-        if (state.Account.Key is not { } key || !signed.Any(IsWithNoNode))
-            return static _ => false;
-
-        // The policy is read first, since that may take long, and a freeze must act within a second.
-        var inForce = signed.Any(payment => payment.ListedPayees is not null) ? await terms.RecentAsync() : null;
-        var standing = await freezes.SurelyOfAsync(key);
-        var known = standing.Is(out var set, out _) ? set : FreezeSet.None;
-        if (signed.Select(payment => (Before: payment, After: Judged(payment))).Where(IsChanged).ToList() is [_, ..] changes)
-            await state.ChangeAsync([.. changes.Select(change => (change.Before.Id, (Func<Payment, Payment>)Judged))]);
-        return payment => WhyHeld(payment) is not null;
-
-        Payment Judged(Payment payment) =>
-            RemovedPayeeOf(payment) is { } payee ? Stopped(payment, payee)
-            : WhyHeld(payment) is { } why ? payment.Unsent(why)
-            : payment;
-
-        Refusal? WhyHeld(Payment payment) => IsWithNoNode(payment) ? standing.Refusal ?? known.Forbids(ClientsOf(payment)) : null;
-
-        string? RemovedPayeeOf(Payment payment)
-        {
-            if (!IsWithNoNode(payment) || payment.StoppedBy is not null || payment.LastSigned() is not { Cancels: false })
-                return null;
-            var listed = payment.ListedPayees?.Addresses ?? [];
-            var isLater = inForce?.Key!.Policy.Number > payment.ListedPayees?.Policy;
-            return listed.FirstOrDefault(payee => isLater && !inForce!.Book.IsPayee(payee))
-                ?? listed.Add(payment.To).FirstOrDefault(known.HasRemoved);
-        }
+        if (state.Account.Key is null || payments.Where(MayLosePayee).ToList() is not [_, ..] signed)
+            return;
+        if ((await terms.RecentAsync()).Is(out var inForce, out _))
+            _ = await ApplyAsync(signed.FindAll(payment => RemovedPayeeOf(payment, inForce, inForce.Freezes) is not null));
     }
 
     /// <summary>The last look before a transaction leaves. The ledger has just answered, so holders can tell of a lost freeze.</summary>
     public async ValueTask<bool> LetsLeaveAsync(Payment payment)
     {
-        if (state.Account.Key is { } key && IsWithNoNode(payment) && !await freezes.TryRecallAsync(key))
-            return false;
-        var isHeld = await ApplyAsync([payment]);
+        var account = state.Account;
+        var unrecalled = account.Key is { } key && IsWithNoNode(payment) ? await freezes.RecallAsync(account.Clusters[0], key) : null;
+        var isHeld = await ApplyAsync([payment], unrecalled);
         return !isHeld(payment) && (payment.LastSigned()!.Cancels || (await state.GetAsync(payment.Id)).StoppedBy is null);
     }
 
     // What nodes have taken is public, so holding it back would stop nobody.
     private static bool IsWithNoNode(Payment payment) => payment.State == PaymentState.AwaitsNode;
 
-    private static bool IsChanged((Payment Before, Payment After) payment) => !ReferenceEquals(payment.Before, payment.After);
+    private static bool MayBeStopped(Payment payment) =>
+        IsWithNoNode(payment) && payment.StoppedBy is null && payment.LastSigned() is { Cancels: false };
+
+    private static bool MayLosePayee(Payment payment) => payment.ListedPayees is not null && MayBeStopped(payment);
+
+    private static string? RemovedPayeeOf(Payment payment, PaymentTerms? inForce, FreezeSet known)
+    {
+        if (!MayBeStopped(payment))
+            return null;
+        var listed = payment.ListedPayees?.Addresses ?? [];
+        var isLater = inForce?.Key!.Policy.Number > payment.ListedPayees?.Policy;
+        return listed.FirstOrDefault(payee => isLater && !inForce!.Book.IsPayee(payee))
+            ?? listed.Add(payment.To).FirstOrDefault(known.HasRemoved);
+    }
 
     private static Payment Stopped(Payment payment, string payee) =>
         payment.Unsent(new Refusal(RefusalCode.PolicyRules, "the key's quorum has removed its payee, so it is to be cancelled")) with
@@ -64,4 +57,34 @@ internal sealed class FreezeHold(FreezeView freezes, AccountPolicyReader terms, 
         payment.LastSigned() is { } last && (last.RequestId is null || payment.IsUnderOwnCall(last))
             ? [PaymentTerms.ClientNameOf(payment.Caller)]
             : [];
+
+    private async ValueTask<Predicate<Payment>> ApplyAsync(IReadOnlyList<Payment> signed, Refusal? unrecalled)
+    {
+        if (state.Account.Key is not { } key || !signed.Any(IsWithNoNode))
+            return static _ => false;
+
+        // The policy is read first, since that may take long, and a freeze must act within a second.
+        var (inForce, unread) = (default(PaymentTerms), default(Refusal));
+        if (signed.Any(MayLosePayee))
+            _ = (await terms.RecentAsync()).Is(out inForce, out unread);
+        _ = (await freezes.SurelyOfAsync(key)).Is(out var standing, out var unsure);
+        var known = FreezeSet.Of([.. standing?.All ?? [], .. inForce?.Freezes.All ?? []]);
+        if (signed.Where(payment => !ReferenceEquals(Judged(payment), payment)).ToList() is [_, ..] changing)
+            await state.ChangeAsync([.. changing.Select(payment => (payment.Id, (Func<Payment, Payment>)Judged))]);
+        return payment => WhyHeld(payment) is not null;
+
+        Payment Judged(Payment payment) =>
+            RemovedPayeeOf(payment, inForce, known) is { } payee ? Stopped(payment, payee)
+            : WhyHeld(payment) is { } why ? payment.Unsent(why)
+            : payment;
+
+        // A key that is gone has no quorum to remove anybody, so only an outage holds a payment.
+        Refusal? WhyHeld(Payment payment) =>
+            IsWithNoNode(payment)
+                ? known.Forbids(ClientsOf(payment))
+                    ?? unsure
+                    ?? unrecalled
+                    ?? (MayLosePayee(payment) && unread?.Code.IsRetriable() is true ? unread : null)
+                : null;
+    }
 }

@@ -57,6 +57,9 @@ internal sealed partial class PaymentSending(
         }
     }
 
+    /// <summary>Stops the signed payments to removed payees, also those whose turn has not come.</summary>
+    public Task StopRemovedAsync() => hold.StopRemovedAsync(state.Open);
+
     /// <summary>Waits briefly while many transactions are still to be broadcast.</summary>
     public async Task WhileBackloggedAsync()
     {
@@ -77,13 +80,22 @@ internal sealed partial class PaymentSending(
     private static bool IsCancelledInFreeze(Payment payment) =>
         payment is { State: PaymentState.AwaitsNode, Reason.Kind: ReasonKind.Frozen } && payment.Pending() is { Cancels: true };
 
+    // No block takes what is behind a withheld nonce, and once nodes have it, nobody can hold it back. A cancellation must get there.
+    private static List<Payment> Without(List<Payment> queue, Predicate<Payment> isWithheld)
+    {
+        var first = queue.Find(payment => payment.State == PaymentState.AwaitsNode && isWithheld(payment))?.Nonce;
+        return queue.FindAll(payment =>
+            !isWithheld(payment) && !(payment.Nonce > first && payment.State == PaymentState.AwaitsNode && !payment.LastSigned()!.Cancels)
+        );
+    }
+
     private List<Payment> Sendable()
     {
         var firstUnsigned = onChain.FirstUnsignedNonce();
-        var signed = state.Open.Where(payment =>
-            payment.CanBeSent() && !(payment.Nonce > firstUnsigned) && !IsCancelledInFreeze(payment) && !payment.IsStopped()
-        );
-        return [.. signed.OrderBy(payment => payment.Nonce).ThenBy(payment => payment.Number)];
+        var signed = state.Open.Where(payment => payment.CanBeSent() && !(payment.Nonce > firstUnsigned));
+        return Without([.. signed.OrderBy(payment => payment.Nonce).ThenBy(payment => payment.Number)], IsWithheld);
+
+        static bool IsWithheld(Payment payment) => IsCancelledInFreeze(payment) || payment.IsStopped();
     }
 
     private bool IsUnsent(Payment payment) => payment.State == PaymentState.AwaitsNode && !_tried.ContainsKey(TransactionHashOf(payment));
@@ -100,7 +112,7 @@ internal sealed partial class PaymentSending(
             while (Unsent() is [_, ..] waiting)
             {
                 var isHeld = await hold.ApplyAsync(waiting);
-                if (Unsent().FindAll(payment => !isHeld(payment)) is not [_, ..] unsent)
+                if (Without(Unsent(), isHeld) is not [_, ..] unsent)
                     return;
                 var isLogged = await AppendToLedgerAsync(unsent);
                 if (!isLogged)

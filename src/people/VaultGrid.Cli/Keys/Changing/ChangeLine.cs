@@ -24,9 +24,10 @@ internal sealed record ChangeLine(RequestId RequestId, string Title, string Purp
         changes.Reverse();
         return [.. changes.Select((change, age) => Of(change, HasFailedLately(change) && !IsMended(change, changes[..age])))];
 
-        // A key that is still frozen says so itself.
+        // A key that is still frozen says so itself. Of a change with several parts, only a removal may have been filed again.
         bool HasFailedLately(AskedChange change) =>
-            change is { Status: { State: "refused" or "expired", RefiledAs: null }, Edit: null or { Lifted: [] } }
+            change is { Status.State: "refused" or "expired", Edit: null or { Lifted: [] } }
+            && (change.Status.RefiledAs is null || change is { Request.Removes: not [], Edit.Title: null })
             && StateOf(change) != "withdrawn"
             && run.Now - change.Request.Expires < AskedChange.NewsFor;
 

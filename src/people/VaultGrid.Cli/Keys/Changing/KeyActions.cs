@@ -26,7 +26,9 @@ internal static class KeyActions
             var removal = Plain(policy => RoutineChanges.RemovePayee(policy, payee, list))(basis);
             if (removal.Refusal is null || list is not null || RoutineChanges.PayeesMeant(basis, payee) is not [_, ..] last)
                 return removal;
-            const string Stays = "a list can't lose its last address, so this one stays listed, and holders sign nothing more for it";
+            const string Stays =
+                "a list can't lose its last address, so this one stays listed, and holders sign nothing more for it; "
+                + "remove it once more when the list has another";
             return basis.Following(basis, keepsRequests: true).Then<Proposal>(next => new Proposal(next, [Stays]) { StillListed = last });
         };
 

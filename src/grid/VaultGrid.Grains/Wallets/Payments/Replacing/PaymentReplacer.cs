@@ -13,6 +13,11 @@ internal sealed class PaymentReplacer(
     {
         if (await state.FindAsync(command.Id) is not { } payment)
             return WalletRefusals.NoPayment(state.Account.Name, command.Id);
+        if (!command.Cancels && payment.IsStopped() && !payment.HasEnded())
+            return new Refusal(
+                RefusalCode.WalletConflict,
+                $"the payment was stopped by {payment.StoppedBy}, so only its cancellation is sent"
+            );
         if (payment.Batch?.Carrier is not null)
             return await ReplaceBatchTransactionAsync(payment, command, cancellationToken);
         return await ReplaceAsync(payment, command, cancellationToken);

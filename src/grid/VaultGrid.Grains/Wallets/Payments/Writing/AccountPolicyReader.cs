@@ -25,25 +25,26 @@ internal sealed class AccountPolicyReader(
     {
         if (state.Account.Key is null)
             return LastRead ??= new PaymentTerms(state.Account, null, new AddressBook(null, chain), 0);
+
+        // Freezes first: whichever of them has ended meanwhile, the policy then shows what has ended it.
         var asked = time.GetTimestamp();
+        var known = await freezes.KnownOfAsync(state.Account.Key.Value);
         if (!(await WalletKey.FindAsync(grains, state.Account, LastRead?.Key, cancellationToken)).Is(out var key, out var refusal))
             return refusal;
 
         var trusted = await authorities.GetAsync(grains, fresh: false, cancellationToken);
         var book = LastPolicyHash == key.PolicyHash ? LastRead!.Book : new AddressBook(key.Policy.Rules, chain);
         var revocations = trusted?.ListNumber(CertificateRole.AdminCa, null, time.GetUtcNow()) ?? 0;
-        var standing = (await freezes.KnownOfAsync(key.Key)).InForce(key.Key, key.Policy);
+        var standing = known.InForce(key.Key, key.Policy);
         _lastAsked = asked;
         return LastRead = new PaymentTerms(state.Account, key, book, revocations) { Freezes = standing };
     }
 
-    /// <summary>The terms of at most a second ago. While the key is unavailable, the last that were read, if any.</summary>
-    public async ValueTask<PaymentTerms?> RecentAsync()
-    {
-        if (LastRead is null || time.GetElapsedTime(_lastAsked) >= FreezeView.FreshFor)
-            _ = await ReadAsync(CancellationToken.None);
-        return LastRead;
-    }
+    /// <summary>The terms of at most a second ago. Those with a freeze are read anew, since its lift may remove a payee too.</summary>
+    public async ValueTask<Outcome<PaymentTerms>> RecentAsync() =>
+        LastRead is { Freezes.IsEmpty: true } last && time.GetElapsedTime(_lastAsked) < FreezeView.FreshFor
+            ? last
+            : await ReadAsync(CancellationToken.None);
 
     /// <summary>The account's assets. While the key is unavailable, the tokens that only its policy names are missing.</summary>
     public async Task<ChainAssets> KnownAssetsAsync(CancellationToken cancellationToken) =>
