@@ -134,7 +134,7 @@ internal sealed class Duplication(
         // The holder's word is not enough here: it may have been kept from a change of administrators that this enclave knows.
         if (!evidence.Changes.Learn(known, release.Statement.Evidence.Changes, state).Is(out var renewed, out refusal))
             return refusal;
-        return new Step<HeldKey>(ReferenceEquals(renewed, known) ? state : state with { Keys = state.Keys.With(renewed) }, renewed.Held);
+        return new Step<HeldKey>(ReferenceEquals(renewed, known) ? state : state.WithChanged(known, renewed), renewed.Held);
     }
 
     private Outcome<SessionKey> Holder(AcceptCall call, ReleaseStatement release, PendingJoin pending, VaultState state)

@@ -59,9 +59,7 @@ internal static class FreezeBookAccess
         /// </summary>
         public VaultState WithChanged(VaultKey before, VaultKey after)
         {
-            var news = after.Evidence.Changes.TakeLast(
-                (int)Math.Min(after.Policies.Current.Number - before.Policies.Current.Number, int.MaxValue)
-            );
+            var news = after.Evidence.Changes.TakeLast(after.Policies.All.Count(policy => policy.Number > before.Policies.Current.Number));
             var removals = news.SelectMany(change => PayeeRemoval.AllOf(change.Request, change.Approvals))
                 .Where(removal => after.Policies.CanRemove(removal.Mark));
             return (state with { Keys = state.Keys.With(after) }).WithFreezes(FreezeSet.Of(removals));

@@ -21,9 +21,13 @@ internal sealed class FreezesGrain(
     // Well below what an enclave takes at a time, so that other keys' signatures find room.
     private const int KeysAtOnce = 32;
 
+    // A liar can invent any number, and each costs a call of every holder.
+    private const int MaxUnproven = 8;
+
     private static readonly TimeSpan MaxClockError = TimeSpan.FromDays(1);
 
     private readonly DateTimeOffset _started = time.GetUtcNow();
+    private readonly HashSet<(Hash256 Key, FreezeMark Mark)> _heardRemovals = [];
 
     public Task<FreezeReports> ListAsync(CancellationToken cancellationToken) =>
         Task.FromResult(new FreezeReports(kept.State.All) { GrainStarted = _started });
@@ -51,10 +55,12 @@ internal sealed class FreezesGrain(
         if (kept.State.Covers(heard) || await AdmittingAsync(heard) is not (var cluster, var policy))
             return;
 
-        // A removal could be a replay, which only holders can tell.
-        if (heard.Mark.Payee is not null)
+        // A removal could be a replay, which only holders can tell. They are asked once, since other sites hear that in turn.
+        if (heard.Mark.Payee is not null && _heardRemovals.Add((heard.Key, heard.Mark)))
             _ = await RecallAsync(cluster, heard.Key, cancellationToken);
-        else if (await CheckCertificateAsync(FreezeCheck.Under(policy, heard).Value) is null && CheckRound(heard, policy) is null)
+        if (heard.Mark.Payee is not null)
+            return;
+        if (await CheckCertificateAsync(FreezeCheck.Under(policy, heard).Value) is null && CheckRound(heard, policy) is null)
             await ChangeAsync(state => state.WithoutLifted(heard.Key, policy).With(heard, cluster, policy, time.GetUtcNow()));
     }
 
@@ -118,26 +124,33 @@ internal sealed class FreezesGrain(
         }
     }
 
-    // One node may lie. Holders also know the earlier policies, under which a freeze may have been signed.
+    // One node may lie. Holders also know the earlier policies, under which a freeze may have been signed, or a removal carried out.
     private async Task TakeInAsync(List<KeyFreeze> heard, ClusterId cluster, KeyPolicy policy, FreezeHolders holders)
     {
-        foreach (var freeze in Unknown(heard).Where(MayStand))
-        {
-            if (
-                FreezeCheck.Under(policy, freeze).Refusal is null
-                || (await courier.BringAsync(freeze, holders.All)).Length > holders.Faulty
-            )
-                await ChangeAsync(state => state.With(freeze, cluster, policy, time.GetUtcNow()));
-        }
+        var areProven = Unknown(heard).Where(MayStand).ToLookup(IsProven);
+        foreach (var freeze in areProven[true])
+            await StoreAsync(freeze);
+        await Task.WhenAll(areProven[false].Take(MaxUnproven).Select(StoreIfHoldersDoAsync));
+
+        int TellersOf(KeyFreeze removal) => heard.Count(told => told.Mark == removal.Mark);
 
         // A removal stays well signed after its payee was added again, so only more holders than may lie show that it stands.
-        // A site with fewer believes its own.
+        bool IsProven(KeyFreeze freeze) =>
+            FreezeCheck.Under(policy, freeze).Refusal is null && (freeze.Mark.Payee is null || TellersOf(freeze) > holders.Faulty);
+
+        // A site with fewer holders asks the others about a removal that all of its own have.
         bool MayStand(KeyFreeze freeze) =>
             !freeze.Mark.IsEndedBy(policy)
-            && (
-                freeze.Mark.Payee is null
-                || heard.Count(told => told.Mark == freeze.Mark) >= Math.Min(holders.Faulty + 1, holders.Local.Length)
-            );
+            && (freeze.Mark.Payee is null || TellersOf(freeze) >= Math.Min(holders.Faulty + 1, holders.Local.Length));
+
+        async Task StoreIfHoldersDoAsync(KeyFreeze freeze)
+        {
+            if ((await courier.BringAsync(freeze, holders.All)).Length > holders.Faulty)
+                await StoreAsync(freeze);
+        }
+
+        Task StoreAsync(KeyFreeze freeze) =>
+            ChangeAsync(state => state.Covers(freeze) ? state : state.With(freeze, cluster, policy, time.GetUtcNow()));
     }
 
     // What most nodes tell comes first.

@@ -19,7 +19,8 @@ internal sealed class ChangeRefiling(IGrainFactory grains, FiledChangeList filed
 
         // A removal goes on without the parts that no longer fit. One that left its payee listed may take them out now.
         var unfit = rebased.Refusal;
-        if (!change.Request.Removes.IsEmpty && (unfit is not null || PolicyEdit.Between(basis, change.Next) is null))
+        var isStillToRemove = !change.Request.Removes.All(mark => mark.IsEndedBy(change.InForce));
+        if (isStillToRemove && (unfit is not null || PolicyEdit.Between(basis, change.Next) is null))
             rebased = PolicyMerge.Removing(change.InForce, change.Request.Removes);
         if (!rebased.Is(out var next, out var refusal))
             return refusal;

@@ -109,10 +109,10 @@ internal sealed partial class PaymentSending(
     {
         try
         {
-            while (Unsent() is [_, ..] waiting)
+            while (Unsent() is not [])
             {
-                var isHeld = await hold.ApplyAsync(waiting);
-                if (Without(Unsent(), isHeld) is not [_, ..] unsent)
+                var isHeld = await hold.ApplyAsync(Sendable());
+                if (Without(Sendable(), isHeld).FindAll(IsUnsent) is not [_, ..] unsent)
                     return;
                 var isLogged = await AppendToLedgerAsync(unsent);
                 if (!isLogged)
