@@ -1,5 +1,4 @@
 using System.Reflection;
-using VaultGrid.Enclave.Contracts;
 using VaultGrid.Simulation;
 using static VaultGrid.Client.PaymentStates;
 
