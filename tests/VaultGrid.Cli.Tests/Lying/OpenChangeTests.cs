@@ -233,11 +233,12 @@ public sealed class OpenChangeTests(LyingGrid grid, RunningApprover approver) : 
         var key = await CreateAsync("foreseen");
         await approver.CallAsync($"{key}/freeze", new() { ["reason"] = "a leak" });
         var honest = await User.JsonAsync("vaultgrid key unfreeze foreseen");
+        var nextYear = DateTimeOffset.UtcNow.AddYears(1).ToUnixTimeSeconds();
         Relay.Change("GET /clusters/1/freezes/*", told =>
         {
             var freeze = told["items"]![0]!;
             freeze["signedRound"] = freeze["round"]!.DeepClone();
-            freeze["round"] = DateTimeOffset.UtcNow.AddYears(1).ToUnixTimeSeconds();
+            freeze["round"] = nextYear;
         });
         var kept = await User.JsonAsync("vaultgrid key unfreeze foreseen");
 
