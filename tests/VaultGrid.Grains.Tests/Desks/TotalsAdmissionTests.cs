@@ -158,6 +158,8 @@ public sealed class TotalsAdmissionTests : PayingDeskTests
         await World.SleepAsync(30);
 
         await ApproveAsync(keeping);
+        for (var looks = 0; looks < 100 && (await GetAsync("keeping")).Hash is null; looks++)
+            await World.SleepAsync(0.02);
         await Scene.Freezing.BeginAsync(client: null);
         Scene.Freezing.Hide();
         await World.SleepAsync(60);
