@@ -48,6 +48,16 @@ public sealed class SharingGuardTests
     }
 
     [Fact]
+    public void Proof_counts_only_in_the_place_of_its_share()
+    {
+        using var random = new SeededGenerator("count");
+        var (first, third) = (ShareProof.Make(Shares[new(1)], default, random), ShareProof.Make(Shares[new(3)], default, random));
+
+        Assert.Equal(2, ShareProof.Count(Key, default, [first, default, third]));
+        Assert.Equal(1, ShareProof.Count(Key, default, [first, first, first]));
+    }
+
+    [Fact]
     public void Piece_of_a_backup_that_is_no_scalar_gives_no_key() =>
         Assert.NotNull(BackupKey.Combine(new Dictionary<PartyIndex, SecretBytes> { [new(1)] = NoScalars() }, []).Refusal);
 }
