@@ -217,6 +217,7 @@ public sealed class OpenChangeTests(LyingGrid grid, RunningApprover approver) : 
         var again = await NewestAsync(both);
         var outdated = await User.TryAsync($"vaultgrid approve {IdOf(both)} --yes --hash {both["hash"]} {As(2)}");
         Assert.Contains($"vaultgrid approve {IdOf(again)}", outdated.Error, StringComparison.Ordinal);
+        Assert.Equal(1, outdated.ExitCode);
         await Wait.UntilAsync("the part is filed again", async () => (await StatusAsync(removal)).RefiledAs is not null);
         var part = await NewestAsync(removal);
 
@@ -315,8 +316,11 @@ public sealed class OpenChangeTests(LyingGrid grid, RunningApprover approver) : 
 
         Assert.Equal("caller.refused", (string?)(await approver.CallAsync($"{key}/changes/{IdOf(ofClient)}/withdraw", []))["code"]);
         Assert.Equal("refused", (string?)(await approver.CallAsync($"{key}/changes/{IdOf(ofAdmin)}/withdraw", []))["state"]);
-        await User.RunAsync($"vaultgrid key changes regret --withdraw {IdOf(ofClient)}");
+        Relay.Change("GET /requests", listed => listed["items"] = 7);
+        var withdrawn = await User.RunAsync($"vaultgrid key changes regret --withdraw {IdOf(ofClient)}");
 
+        Assert.Contains("not known whether another open request", withdrawn.Error, StringComparison.Ordinal);
+        Assert.Empty(Relay.EndLies());
         await UntilAsync(key, "withdrawn", "withdrawn");
     }
 

@@ -78,14 +78,10 @@ internal sealed class ApproveCommand()
             );
         if (hashes.Count == 0 || hashes.Contains(request.Hash))
             return;
-        if (request.Overtaken.Any(hashes.Contains))
-            throw CommandEndedException.Usage(
-                "--hash names a request that another change has overtaken",
-                $"read the one in its place, which has the hash {request.Hash}: vaultgrid approve {request.Id}"
-            );
-        throw CommandEndedException.Refused(
-            new Refusal(RefusalCode.RequestConflict, $"request {request.Id} has the hash {request.Hash}, which no --hash names")
-        );
+        var why = request.Overtaken.Any(hashes.Contains)
+            ? $"--hash names a request that another change has overtaken; read the one in its place: vaultgrid approve {request.Id}"
+            : $"request {request.Id} has the hash {request.Hash}, which no --hash names";
+        throw CommandEndedException.Refused(new Refusal(RefusalCode.RequestConflict, why));
     }
 
     private async Task<(Approval Approval, bool IsSignOnly)> SignAsync(

@@ -20,10 +20,10 @@ internal sealed class KeyChangesCommand()
     {
         if (Array.FindAll([_combine, _withdraw, _again], run.IsGiven) is [var one, var other, ..])
             throw CommandEndedException.Usage($"give {one.Name} or {other.Name}, not both");
+        if (run.Get(_withdraw) is { } own)
+            return await WithdrawAsync(run, IdOf(_withdraw, own));
         var located = await _key.LocateWithPolicyAsync(run, "policy");
         var key = KeyTerms.Of(await KeyFreezing.FindAsync(run, located));
-        if (run.Get(_withdraw) is { } own)
-            return await WithdrawAsync(run, key, IdOf(_withdraw, own));
         if (run.Get(_again) is { } lost)
             return await FileAsync(await ChangeFiling.AgainAsync(run, key, IdOf(_again, lost)));
         if (run.Get(_combine) is { } parts)
@@ -50,14 +50,29 @@ internal sealed class KeyChangesCommand()
             ? id
             : throw CommandEndedException.Usage($"{option.Name}: '{text}' is not a request's whole id");
 
-    private static async Task<Report> WithdrawAsync(Invocation run, KeyTerms key, RequestId id)
+    // The withdrawal comes first, since it needs no holder.
+    private async Task<Report> WithdrawAsync(Invocation run, RequestId id)
     {
-        var changes = await AskedChange.ListAsync(run, key.Key, key.Policy);
         var status = await run.Grid.WithdrawAsync(id, run.Cancellation).OrEnd();
-        var edit = changes.Find(change => change.Request.Id == id)?.Edit;
-        foreach (var other in changes.Where(other => other.IsOpen && other.Request.Id != id && edit?.IsIn(other.Next) is true))
-            run.Screen.Progress($"warning: request {other.Request.Id} has this change too, and is still open");
+        try
+        {
+            foreach (var other in await OpenWithChangeOfAsync(run, id))
+                run.Screen.Progress($"warning: request {other.Request.Id} has this change too, and is still open");
+        }
+        catch (CommandEndedException unlisted)
+        {
+            run.Screen.Progress($"warning: it is not known whether another open request has this change too: {unlisted.Message}");
+        }
+
         var json = new JsonObject { ["requestId"] = $"{id}", ["detail"] = status.Refusal?.Detail };
         return new Report(json).Line($"request {id} has ended: {status.Refusal?.Detail}");
+    }
+
+    private async Task<List<AskedChange>> OpenWithChangeOfAsync(Invocation run, RequestId id)
+    {
+        var key = KeyTerms.Of(await KeyFreezing.FindAsync(run, await _key.LocateWithPolicyAsync(run, "policy")));
+        var changes = await AskedChange.ListAsync(run, key.Key, key.Policy);
+        var edit = changes.Find(change => change.Request.Id == id)?.Edit;
+        return changes.FindAll(other => other.IsOpen && edit?.IsIn(other.Next) is true);
     }
 }
