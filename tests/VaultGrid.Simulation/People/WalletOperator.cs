@@ -50,13 +50,16 @@ internal sealed class WalletOperator(Business business)
         foreach (var one in business.Withdrawals.All.FindAll(IsStuck))
             _ = await CancelAsync(one).WhyNot();
         foreach (
-            var unpaid in business.Withdrawals.All.FindAll(one => one is { End: null, Told: Cause.Displaced, TimesPaid: 0, SentPlaces: [] })
+            var unpaid in business.Withdrawals.All.FindAll(one => one is { End: null, TimesPaid: 0, SentPlaces: [] } && IsDisplaced(one))
         )
         {
             Desk.World.Allow(Allowance.UnknownAfterRestore);
             unpaid.MayBeCancelled = true;
             _ = await Wallet.CancelAsync(unpaid.Account.Name, unpaid.Id, new() { GiveUp = true }, default);
         }
+
+        // Where the forgotten transaction that has won its nonce is final already, a payment is unknown at once.
+        bool IsDisplaced(Withdrawal one) => one.Told == Cause.Displaced || (HasLostLedger && one.Status?.State == PaymentStates.Unknown);
 
         bool IsStuck(Withdrawal one) =>
             one is { Awaits: not null, Status: { State: PaymentStates.Unsigned } payment }
