@@ -100,6 +100,22 @@ public sealed class HeldPaymentTests : PayingDeskTests
     }
 
     [Fact]
+    public async Task Stopped_payment_that_raises_its_fees_is_replaced_by_its_cancellation()
+    {
+        await OpenAsync("evm", handsInFrozen: false);
+        await HandInAfterAsync(() => Scene.Freezing.BeginAsync(client: null), raisesFees: true);
+        await RejectAsync(await OfAdmin.CancelAsync(Hot, "theft", Stop, Cancellation).OrSetback());
+        await World.SleepAsync(30);
+        await RejectAsync(await GetAsync("theft"));
+
+        await Scene.Freezing.LiftAsync();
+        await ChangeFeesAsync(3);
+        await World.SleepAsync(60);
+
+        Assert.Equal((Cancelled, false), ((await GetAsync("theft")).State, WasTheftSent));
+    }
+
+    [Fact]
     public async Task Payment_behind_a_stopped_one_stays_with_the_wallet_and_is_stopped_before_its_turn_by_a_removal()
     {
         await OpenAsync("evm+book", handsInFrozen: false);
@@ -138,9 +154,11 @@ public sealed class HeldPaymentTests : PayingDeskTests
     public async Task Order_for_a_removed_payee_who_is_still_listed_is_refused()
     {
         await OpenAsync("evm+book", handsInFrozen: false);
+        Assert.True(await IsInBookAsync());
 
         await RemovePayeeAsync(staysListed: true);
 
+        Assert.False(await IsInBookAsync());
         Assert.Equal(RefusalCode.PolicyRules, (await Wallet.SendAsync(Hot, OrderOf("late", "1"), Cancellation)).Refusal?.Code);
     }
 
@@ -267,6 +285,9 @@ public sealed class HeldPaymentTests : PayingDeskTests
         await World.SleepAsync(2);
     }
 
+    private async Task<bool> IsInBookAsync() =>
+        (await Wallet.GetAddressBookAsync(Hot, Cancellation).OrSetback()).Items.Any(payee => payee.Address == OrderOf("any", "1").To);
+
     private async Task RejectAsync(PaymentStatus payment)
     {
         var (grid, id) = (Desk.Estate.Home.Grid, payment.RequestId!.Value);
@@ -283,11 +304,11 @@ public sealed class HeldPaymentTests : PayingDeskTests
     }
 
     // Something comes between the signature of the backend's own call and its hand-over.
-    private async Task HandInAfterAsync(Func<Task> meanwhile)
+    private async Task HandInAfterAsync(Func<Task> meanwhile, bool? raisesFees = null)
     {
         var grid = LateHandOver.Of(Desk.Grid, meanwhile);
         var payer = await OwnCallPayer.OpenAsync(grid, Desk.Backend, Hot, Desk.Verifier, Cancellation).OrSetback();
-        await payer.PayAsync(OrderOf("theft", "0.01"), Cancellation).OrSetback();
+        await payer.PayAsync(OrderOf("theft", "0.01") with { RaiseFees = raisesFees }, Cancellation).OrSetback();
     }
 
     /// <summary>The real grid, where something happens before a signed transaction is handed in.</summary>

@@ -80,7 +80,7 @@ internal sealed partial class WalletBridgeGrain(BridgeAdmission admission, IWall
                 if (!chains.Find(found.Chain).Is(out var chain, out refusal))
                     return refusal;
                 var standing = await freezes.KnownOfAsync(hash);
-                var listed = new AddressBook(key.Policy.Rules, chain).Entries;
+                var listed = new AddressBook(key.Policy, chain).Entries;
                 return new WalletPage<PayeeReport>(listed.RemoveAll(entry => standing.HasRemoved(entry.Address)));
             },
             cancellationToken

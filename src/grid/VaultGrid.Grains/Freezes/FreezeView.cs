@@ -40,14 +40,8 @@ internal sealed class FreezeView(
         CheckClientsAsync(key, ClientsOf(asked, certificates));
 
     /// <summary>Refuses a use of a key by these clients that a freeze forbids. The names are read only if the key has a freeze.</summary>
-    public async ValueTask<Refusal?> CheckClientsAsync(Hash256 key, IEnumerable<string> clients)
-    {
-        if ((await GetAsync(fresh: false)).OfKey(key).IsEmpty)
-            return null;
-
-        // A lift counts at once.
-        return (await GetAsync(fresh: true)).OfKey(key).Forbids(clients);
-    }
+    public async ValueTask<Refusal?> CheckClientsAsync(Hash256 key, IEnumerable<string> clients) =>
+        await StandingAsync(key) is { IsEmpty: false } standing ? standing.Forbids(clients) : null;
 
     /// <summary>Refuses a signature for a payee whom the key's quorum has removed.</summary>
     public async ValueTask<Refusal?> CheckPayeesAsync(SignRequest request, ReadOnlyMemory<byte> document)
@@ -66,7 +60,7 @@ internal sealed class FreezeView(
     {
         var known = _snapshot;
         var isFree = known.Generation == Volatile.Read(ref _generation) && known.Freezes.OfKey(key).IsEmpty;
-        return isFree || (await GetAsync(fresh: false)).OfKey(key).IsEmpty ? FreezeSet.None : (await GetAsync(fresh: true)).OfKey(key);
+        return isFree ? FreezeSet.None : await StandingAsync(key);
     }
 
     /// <summary>A key's freezes for what no holder checks again, so never by a copy that could not be renewed.</summary>
@@ -139,6 +133,10 @@ internal sealed class FreezeView(
     }
 
     public void Outdate() => Interlocked.Increment(ref _generation);
+
+    // A key with a freeze is asked about anew, so a lift counts at once.
+    private async ValueTask<FreezeSet> StandingAsync(Hash256 key) =>
+        (await GetAsync(fresh: false)).OfKey(key).IsEmpty ? FreezeSet.None : (await GetAsync(fresh: true)).OfKey(key);
 
     private async ValueTask<FreezeSet> GetAsync(bool fresh)
     {

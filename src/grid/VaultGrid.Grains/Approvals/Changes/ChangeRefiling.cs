@@ -19,8 +19,7 @@ internal sealed class ChangeRefiling(IGrainFactory grains, FiledChangeList filed
 
         // A removal goes on without the parts that no longer fit. One that left its payee listed may take them out now.
         var unfit = rebased.Refusal;
-        var isStillToRemove = !change.Request.Removes.All(mark => mark.IsEndedBy(change.InForce));
-        if (isStillToRemove && (unfit is not null || PolicyEdit.Between(basis, change.Next) is null))
+        if (change.IsStillToRemove && (unfit is not null || PolicyEdit.Between(basis, change.Next) is null))
             rebased = PolicyMerge.Removing(change.InForce, change.Request.Removes);
         if (!rebased.Is(out var next, out var refusal))
             return refusal;

@@ -116,9 +116,6 @@ internal sealed class OpenChanges(
         var needless = ($"'{inForce.KeyId}' has this change already, by another request", false);
         var overtaken = ($"another change of '{inForce.KeyId}' took effect first", true);
 
-        // Removals that leave their payees listed all ask for the same next policy.
-        var isStillToRemove = !request.Removes.All(mark => mark.IsEndedBy(inForce));
-
         // Unless another request has brought its policy, it has taken effect, and a crash has kept its record from saying so.
         if (
             inForce.Hash() != request.Replaces
@@ -129,7 +126,7 @@ internal sealed class OpenChanges(
         )
         {
             var isByAnother = (await filed.BringingAsync(request.Key, request.NextPolicy, cancellationToken)).Exists(IsDone);
-            return isByAnother ? (isStillToRemove ? overtaken : needless) : null;
+            return isByAnother ? (change.IsStillToRemove ? overtaken : needless) : null;
         }
 
         if (basis is not null && await freezes.FindRefrozenAsync(request.Key, [.. next.Lifts.Since(basis.Lifts)]) is { } lifted)
@@ -138,7 +135,7 @@ internal sealed class OpenChanges(
             return ("it was written on top of a change that had not taken effect", true);
         if (inForce.Hash() == request.Replaces || change.IsAhead)
             return null;
-        if (basis is null || isStillToRemove)
+        if (basis is null || change.IsStillToRemove)
             return overtaken;
         return PolicyEdit.Between(basis, next)?.IsIn(inForce) ?? !request.Removes.IsEmpty ? needless : overtaken;
     }
@@ -161,4 +158,7 @@ internal sealed class OpenChanges(
 internal sealed record OpenChange(ChangePolicyRequest Request, KeyPolicy? Basis, KeyPolicy Next, KeyPolicy InForce)
 {
     public bool IsAhead => Next.Number - 1 > InForce.Number;
+
+    /// <summary>Its next policy can't tell this: removals that leave their payees listed all ask for the same one.</summary>
+    public bool IsStillToRemove => !Request.Removes.All(mark => mark.IsEndedBy(InForce));
 }

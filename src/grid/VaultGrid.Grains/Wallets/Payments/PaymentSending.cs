@@ -109,9 +109,9 @@ internal sealed partial class PaymentSending(
     {
         try
         {
-            while (Unsent() is not [])
+            while (state.Open.Any(IsUnsent) && Sendable() is var queue && queue.Exists(IsUnsent))
             {
-                var isHeld = await hold.ApplyAsync(Sendable());
+                var isHeld = await hold.ApplyAsync(queue);
                 if (Without(Sendable(), isHeld).FindAll(IsUnsent) is not [_, ..] unsent)
                     return;
                 var isLogged = await AppendToLedgerAsync(unsent);

@@ -33,7 +33,7 @@ internal sealed class AccountPolicyReader(
             return refusal;
 
         var trusted = await authorities.GetAsync(grains, fresh: false, cancellationToken);
-        var book = LastPolicyHash == key.PolicyHash ? LastRead!.Book : new AddressBook(key.Policy.Rules, chain);
+        var book = LastPolicyHash == key.PolicyHash ? LastRead!.Book : new AddressBook(key.Policy, chain);
         var revocations = trusted?.ListNumber(CertificateRole.AdminCa, null, time.GetUtcNow()) ?? 0;
         var standing = known.InForce(key.Key, key.Policy);
         _lastAsked = asked;
@@ -42,7 +42,9 @@ internal sealed class AccountPolicyReader(
 
     /// <summary>The terms of at most a second ago. Those with a freeze are read anew, since its lift may remove a payee too.</summary>
     public async ValueTask<Outcome<PaymentTerms>> RecentAsync() =>
-        LastRead is { Freezes.IsEmpty: true } last && time.GetElapsedTime(_lastAsked) < FreezeView.FreshFor
+        LastRead is { } last
+        && last.Freezes.All.All(freeze => freeze.Mark.Payee is not null)
+        && time.GetElapsedTime(_lastAsked) < FreezeView.FreshFor
             ? last
             : await ReadAsync(CancellationToken.None);
 

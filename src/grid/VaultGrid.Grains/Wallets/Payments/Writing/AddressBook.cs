@@ -13,12 +13,11 @@ internal sealed class AddressBook
     private readonly ChainLink _chain;
     private readonly HashSet<string> _payees;
 
-    public AddressBook(PolicyRules? rules, ChainLink chain)
+    public AddressBook(KeyPolicy? policy, ChainLink chain)
     {
+        var rules = policy?.Rules;
         var all = rules?.Addresses ?? [];
-        var listed = all.SelectMany(named =>
-                chain.Spell(named.Address).Is(out var address, out _) ? [named with { Address = address }] : Array.Empty<NamedAddress>()
-            )
+        var listed = all.SelectMany(named => Spelt(named.Address), (named, address) => named with { Address = address })
             .Distinct()
             .ToList();
 
@@ -30,7 +29,7 @@ internal sealed class AddressBook
             .Except([List, .. rules?.Rules.SelectMany(rule => rule.Beneficiaries) ?? []])
             .ToHashSet();
         (_chain, Exists) = (chain, all.Any(named => named.List == List));
-        _payees = [.. listed.GroupBy(named => named.List, named => named.Address).Where(IsOfPayees).SelectMany(list => list)];
+        _payees = policy is null ? [] : [.. PayeeLists.PayeesOf(policy).SelectMany(Spelt)];
         Entries =
         [
             .. listed
@@ -39,7 +38,7 @@ internal sealed class AddressBook
                 .Select(lists => new PayeeReport(lists.Key, [.. lists], lists.FirstOrDefault(names.Contains))),
         ];
 
-        bool IsOfPayees(IGrouping<string, string> list) => !ListedPayee.IsForbidden(rules, list.Key);
+        string[] Spelt(string address) => chain.Spell(address).Is(out var spelt, out _) ? [spelt] : [];
     }
 
     /// <summary>False where the policy has no such list.</summary>
