@@ -187,9 +187,7 @@ public sealed class HeldPaymentTests : PayingDeskTests
             var copy = site.Database.Copy();
             await Scene.Freezing.BeginAsync(client: null);
             Desk.Estate.Troubles[Part.Grid].IsSet = true;
-            foreach (var enclave in Desk.Estate.Enclaves.Where(_ => !holdersTell))
-                enclave.Intercept = (kind, honest) =>
-                    kind == EnclaveCallKind.Freezes ? new Refusal(RefusalCode.EnclaveDetached, "late") : honest;
+            Withhold(holdersTell ? null : EnclaveCallKind.Freezes, Desk.Estate.Enclaves);
             await site.RestartAsync(() => site.Database.GoBackTo(copy));
             await InsistAsync("the account answers", () => Wallet.SendAsync(Hot, OrderOf("theft", "0.01"), Cancellation).OrSetback());
         });
@@ -242,6 +240,50 @@ public sealed class HeldPaymentTests : PayingDeskTests
     }
 
     [Fact]
+    public async Task Lost_removal_holds_a_signed_payment_while_other_sites_do_not_confirm_it()
+    {
+        await OpenAsync("evm+four-sites", handsInFrozen: false);
+        var (site, payee, other) = (Desk.Estate.Home, OrderOf("any", "1").To, Chain.Ledger.StrangerAddress(200));
+        await Scene.Key.ChangeRoutinelyAsync(site, policy => RoutineChanges.AddPayees(policy, [new NewPayee(payee), new NewPayee(other)]));
+        var order = OrderOf("first", "1") with { To = other, GivesWay = false };
+        var first = await Wallet.SendAsync(Hot, order, Cancellation).OrSetback();
+        await ApproveAsync(await Wallet.SendAsync(Hot, OrderOf("theft", "2") with { GivesWay = false }, Cancellation).OrSetback());
+        await UntilAsync("theft", Signed);
+        var copy = site.Database.Copy();
+        await RefuseListedAsync([payee]);
+
+        Desk.Estate.Troubles[Part.Grid].IsSet = true;
+        Withhold(EnclaveCallKind.Freeze, Desk.Estate.Enclaves.Except(site.Enclaves));
+        await site.RestartAsync(() => site.Database.GoBackTo(copy));
+        await InsistAsync("the approval", () => ApproveAsync(first));
+        await World.SleepAsync(60);
+
+        Assert.False(WasTheftSent);
+        Assert.Contains("too few holders", (await GetAsync("first")).Detail, StringComparison.Ordinal);
+        Withhold(null, Desk.Estate.Enclaves);
+        await UntilAsync("first", Final);
+        Assert.Equal(($"the removal of {payee}", false), ((await GetAsync("theft")).StoppedBy, WasTheftSent));
+    }
+
+    [Fact]
+    public async Task Removal_that_another_site_brings_again_is_learned_after_a_failed_recall()
+    {
+        await OpenAsync("evm+four-sites", handsInFrozen: false);
+        var (home, last, payee) = (Desk.Estate.Home, Desk.Estate.Sites[^1], OrderOf("any", "1").To);
+        await Scene.Key.ChangeRoutinelyAsync(home, policy => RoutineChanges.AddPayee(policy, payee, null, null));
+        Withhold(EnclaveCallKind.Freezes, home.Enclaves);
+        await RefuseListedAsync([payee], last);
+        await World.SleepAsync(1);
+        Assert.True(await IsInBookAsync());
+
+        Withhold(null, home.Enclaves);
+        await last.Grid.GetFreezesAsync(last.Cluster, Scene.Key.Key, Cancellation).OrSetback();
+        await World.SleepAsync(2);
+
+        Assert.False(await IsInBookAsync());
+    }
+
+    [Fact]
     public async Task Removal_is_filed_again_without_the_parts_that_no_longer_fit()
     {
         await OpenAsync("evm+book", handsInFrozen: false);
@@ -260,15 +302,21 @@ public sealed class HeldPaymentTests : PayingDeskTests
         Assert.DoesNotContain(KeyPolicy.Parse(again.Document!.Value.Span).Value.Rules!.Addresses, entry => entry.Address == payee);
     }
 
-    // As for a list's last address: the change takes only the next number.
-    private async Task RefuseListedAsync(List<string> payees)
+    private static void Withhold(EnclaveCallKind? answers, IEnumerable<SimulatedEnclave> enclaves)
     {
-        var estate = Desk.Estate;
-        var (basis, holders) = await Scene.Key.DescribeAsync(estate.Home);
+        foreach (var enclave in enclaves)
+            enclave.Intercept = (kind, honest) => kind == answers ? new Refusal(RefusalCode.EnclaveDetached, "late") : honest;
+    }
+
+    // As for a list's last address: the change takes only the next number.
+    private async Task RefuseListedAsync(List<string> payees, Site? at = null)
+    {
+        var (estate, site) = (Desk.Estate, at ?? Desk.Estate.Home);
+        var (basis, holders) = await Scene.Key.DescribeAsync(site);
         var next = basis.Following(basis, keepsRequests: true).Value;
         var asked = estate.Admins.Papers.ChangePolicy(Scene.Key.Key, basis, next) with { Removes = PayeeRemoval.MarksFor(basis, payees) };
         estate.Judge.Order.Executing(next);
-        await estate.Admins.EnactAsync(estate.Home, Administrators.For(asked, holders), next.ToUtf8());
+        await estate.Admins.EnactAsync(site, Administrators.For(asked, holders), next.ToUtf8());
         estate.Judge.Order.Enacted(next);
     }
 

@@ -27,7 +27,7 @@ internal sealed class FreezesGrain(
     private static readonly TimeSpan MaxClockError = TimeSpan.FromDays(1);
 
     private readonly DateTimeOffset _started = time.GetUtcNow();
-    private readonly HashSet<(Hash256 Key, FreezeMark Mark)> _heardRemovals = [];
+    private readonly HashSet<(Hash256 Key, FreezeMark Mark)> _passedOn = [];
 
     public Task<FreezeReports> ListAsync(CancellationToken cancellationToken) =>
         Task.FromResult(new FreezeReports(kept.State.All) { GrainStarted = _started });
@@ -55,28 +55,21 @@ internal sealed class FreezesGrain(
         if (kept.State.Covers(heard) || await AdmittingAsync(heard) is not (var cluster, var policy))
             return;
 
-        // A removal could be a replay, which only holders can tell. They are asked once, since other sites hear that in turn.
-        if (heard.Mark.Payee is not null && _heardRemovals.Add((heard.Key, heard.Mark)))
-            _ = await RecallAsync(cluster, heard.Key, cancellationToken);
+        // A removal could be a replay, which only holders can tell. It is brought to them once, since other sites hear that in turn.
         if (heard.Mark.Payee is not null)
-            return;
-        if (await CheckCertificateAsync(FreezeCheck.Under(policy, heard).Value) is null && CheckRound(heard, policy) is null)
+            _ = await AskHoldersAsync(cluster, heard.Key, mayBring: told => _passedOn.Add((told.Key, told.Mark)));
+        else if (await CheckCertificateAsync(FreezeCheck.Under(policy, heard).Value) is null && CheckRound(heard, policy) is null)
             await ChangeAsync(state => state.WithoutLifted(heard.Key, policy).With(heard, cluster, policy, time.GetUtcNow()));
     }
 
     public async Task<Answer<FreezeReports>> RecallAsync(ClusterId cluster, Hash256 key, CancellationToken cancellationToken)
     {
-        var holders = await courier.HoldersAsync(key, cluster);
-        var told = await courier.CollectAsync(key, holders.Local);
-        List<KeyFreeze> heard = [.. told.SelectMany(freezes => freezes.All)];
-        var policy = Unknown(heard).Any() ? await PolicyAsync(key, cluster) : null;
-        if (policy is not null)
-            await TakeInAsync(heard, cluster, policy, holders);
+        var (holders, undecided) = await AskHoldersAsync(cluster, key, mayBring: _ => true);
+        return undecided is not null && Array.TrueForAll(await Task.WhenAll(undecided.Select(IsCarriedOutAsync)), isOver => isOver)
+            ? new FreezeReports([.. kept.State.Of(key)])
+            : new Refusal(RefusalCode.GridUnavailable, "too few holders tell now whether the key is frozen, or a payee removed");
 
-        // A site with few holders goes on without them, as its key does.
-        return told.Count < Math.Min(holders.Faulty + 1, holders.Local.Length - holders.Faulty) || (policy is null && Unknown(heard).Any())
-            ? new Refusal(RefusalCode.GridUnavailable, "too few holders tell now whether the key is frozen")
-            : new FreezeReports([.. kept.State.Of(key)]);
+        async Task<bool> IsCarriedOutAsync(KeyFreeze removal) => await courier.CountCarriedOutAsync(removal, holders.All) > holders.Faulty;
     }
 
     public async Task<Answer<FreezeReports>> SpreadAsync(Hash256? key, CancellationToken cancellationToken)
@@ -97,6 +90,24 @@ internal sealed class FreezesGrain(
         return new FreezeReports([.. reports]);
     }
 
+    // Takes in what this site's holders have. Answers the removals that other sites have not confirmed; null where too little was told.
+    private async Task<(FreezeHolders Holders, List<KeyFreeze>? Undecided)> AskHoldersAsync(
+        ClusterId cluster,
+        Hash256 key,
+        Func<KeyFreeze, bool> mayBring
+    )
+    {
+        var holders = await courier.HoldersAsync(key, cluster);
+        var told = await courier.CollectAsync(key, holders.Local);
+        List<KeyFreeze> heard = [.. told.SelectMany(freezes => freezes.All)];
+        List<KeyFreeze>? undecided = [];
+        if (Unknown(heard).Any())
+            undecided = await PolicyAsync(key, cluster) is { } policy ? await TakeInAsync(heard, cluster, policy, holders, mayBring) : null;
+
+        // A site with few holders goes on without them, as its key does.
+        return (holders, told.Count < Math.Min(holders.Faulty + 1, holders.Local.Length - holders.Faulty) ? null : undecided);
+    }
+
     private async Task<FreezeReport[]> SpreadAsync(Hash256 key, ClusterId cluster, IEnumerable<KeyFreeze> heard, bool isNew = false)
     {
         // A key that is lost keeps its freezes, and a restore must hear of those that only a surviving node has.
@@ -105,7 +116,7 @@ internal sealed class FreezesGrain(
 
         await ChangeAsync(state => state.WithoutLifted(key, policy));
         var holders = await courier.HoldersAsync(key, cluster);
-        await TakeInAsync([.. heard], cluster, policy, holders);
+        _ = await TakeInAsync([.. heard], cluster, policy, holders, mayBring: _ => true);
         if (!isNew)
             await Task.WhenAll(kept.State.Of(key).Where(report => report.Mark().Payee is not null).Select(DropIfCarriedOutAsync));
         return await Task.WhenAll(kept.State.Of(key).Select(BringAsync));
@@ -125,12 +136,20 @@ internal sealed class FreezesGrain(
     }
 
     // One node may lie. Holders also know the earlier policies, under which a freeze may have been signed, or a removal carried out.
-    private async Task TakeInAsync(List<KeyFreeze> heard, ClusterId cluster, KeyPolicy policy, FreezeHolders holders)
+    // Answers the well-signed removals that are still not stored.
+    private async Task<List<KeyFreeze>> TakeInAsync(
+        List<KeyFreeze> heard,
+        ClusterId cluster,
+        KeyPolicy policy,
+        FreezeHolders holders,
+        Func<KeyFreeze, bool> mayBring
+    )
     {
         var areProven = Unknown(heard).Where(MayStand).ToLookup(IsProven);
         foreach (var freeze in areProven[true])
             await StoreAsync(freeze);
-        await Task.WhenAll(areProven[false].Take(MaxUnproven).Select(StoreIfHoldersDoAsync));
+        await Task.WhenAll(areProven[false].Take(MaxUnproven).Where(mayBring).Select(StoreIfHoldersDoAsync));
+        return [.. Unknown(areProven[false]).Where(freeze => FreezeCheck.Under(policy, freeze).Refusal is null)];
 
         int TellersOf(KeyFreeze removal) => heard.Count(told => told.Mark == removal.Mark);
 
