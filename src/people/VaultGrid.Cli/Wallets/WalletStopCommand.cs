@@ -32,12 +32,12 @@ internal sealed class WalletStopCommand : LeafCommand
             return report;
         if (payment.RequestId is { } request && payment.Reason?.Kind == ReasonKind.ApprovalsMissing)
             report.Line($"its cancellation needs approvals: 'vaultgrid approve {request}'");
-        var risk = payment.State switch
-        {
-            PaymentStates.Signed => "whoever has its signed transaction can still send it",
-            PaymentStates.Unknown => "it may have been paid",
-            _ => "blockchain nodes have it already, so a block may take it first",
-        };
+        if (payment.State == PaymentStates.Unknown)
+            return report.Line("it may have been paid: look for its hashes in an explorer before 'vaultgrid wallet cancel --give-up'");
+        var risk =
+            payment.State == PaymentStates.Signed
+                ? "whoever has its signed transaction can still send it"
+                : "blockchain nodes have it already, so a block may take it first";
         return report.Line($"{risk}: don't refund or pay again before it is 'cancelled'");
     }
 }
