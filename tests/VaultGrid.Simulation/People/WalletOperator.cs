@@ -7,6 +7,7 @@ internal sealed class WalletOperator(Business business)
 
     // By account: how often the database had gone back at its last rescan.
     private readonly Dictionary<string, int> _rescanned = [];
+    private readonly HashSet<(string Account, long? Nonce)> _adopted = [];
     private string? _lacks;
 
     /// <summary>True once forgotten payments may turn up, which only the operator can adopt.</summary>
@@ -41,7 +42,7 @@ internal sealed class WalletOperator(Business business)
     public async Task AdoptAsync()
     {
         foreach (var account in Desk.Accounts)
-            await new Adopting(Desk, business.Withdrawals).AttendAsync(account.Name);
+            await new Adopting(Desk, business.Withdrawals, _adopted).AttendAsync(account.Name);
     }
 
     /// <summary>Cancels what nobody will approve, and what lacks its keeper, its funds or room in a total.</summary>
@@ -49,17 +50,18 @@ internal sealed class WalletOperator(Business business)
     {
         foreach (var one in business.Withdrawals.All.FindAll(IsStuck))
             _ = await CancelAsync(one).WhyNot();
-        foreach (
-            var unpaid in business.Withdrawals.All.FindAll(one => one is { End: null, TimesPaid: 0, SentPlaces: [] } && IsDisplaced(one))
-        )
+        foreach (var unpaid in business.Withdrawals.All.FindAll(one => one is { End: null, TimesPaid: 0 } && IsDisplaced(one)))
         {
             Desk.World.Allow(Allowance.UnknownAfterRestore);
             unpaid.MayBeCancelled = true;
+            unpaid.SentPlaces.Clear();
             _ = await Wallet.CancelAsync(unpaid.Account.Name, unpaid.Id, new() { GiveUp = true }, default);
         }
 
-        // Where the forgotten transaction that has won its nonce is final already, a payment is unknown at once.
-        bool IsDisplaced(Withdrawal one) => one.Told == Cause.Displaced || (HasLostLedger && one.Status?.State == PaymentStates.Unknown);
+        // What was sent is given up only once a forgotten transaction has its nonce for good.
+        bool IsDisplaced(Withdrawal one) =>
+            one is { Told: Cause.Displaced, SentPlaces: [] }
+            || (one.Status is { State: PaymentStates.Unknown, Nonce: { } nonce } && _adopted.Contains((one.Account.Name, nonce)));
 
         bool IsStuck(Withdrawal one) =>
             one is { Awaits: not null, Status: { State: PaymentStates.Unsigned } payment }

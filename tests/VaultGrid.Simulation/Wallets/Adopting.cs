@@ -1,7 +1,7 @@
 namespace VaultGrid.Simulation;
 
 /// <summary>docs/build/payments.md: the operator looks each stranger up in the backend's books.</summary>
-internal sealed class Adopting(Desk desk, Withdrawals withdrawals)
+internal sealed class Adopting(Desk desk, Withdrawals withdrawals, HashSet<(string Account, long? Nonce)> adoptedNonces)
 {
     private IWallet Wallet => desk.Estate.Home.Grid.Wallet;
 
@@ -36,6 +36,7 @@ internal sealed class Adopting(Desk desk, Withdrawals withdrawals)
             }
 
             await adopted.OrSetback();
+            adoptedNonces.Add((account, stranger.Nonce));
             desk.World.Reach(Mark.StrangerAdopted);
         }
     }
