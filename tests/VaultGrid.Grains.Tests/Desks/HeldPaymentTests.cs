@@ -239,21 +239,28 @@ public sealed class HeldPaymentTests : PayingDeskTests
         Assert.Empty(Assert.Single(told.Items).Lacking);
     }
 
-    [Fact]
-    public async Task Lost_removal_holds_a_signed_payment_while_other_sites_do_not_confirm_it()
+    [Theory, InlineData("four-sites"), InlineData("ecdsa")]
+    public async Task Lost_removal_holds_a_signed_payment_while_other_holders_do_not_confirm_it(string holders)
     {
-        await OpenAsync("evm+four-sites", handsInFrozen: false);
+        await OpenAsync($"evm+{holders}", handsInFrozen: false);
         var (site, payee, other) = (Desk.Estate.Home, OrderOf("any", "1").To, Chain.Ledger.StrangerAddress(200));
         await Scene.Key.ChangeRoutinelyAsync(site, policy => RoutineChanges.AddPayees(policy, [new NewPayee(payee), new NewPayee(other)]));
         var order = OrderOf("first", "1") with { To = other, GivesWay = false };
         var first = await Wallet.SendAsync(Hot, order, Cancellation).OrSetback();
         await ApproveAsync(await Wallet.SendAsync(Hot, OrderOf("theft", "2") with { GivesWay = false }, Cancellation).OrSetback());
         await UntilAsync("theft", Signed);
+
+        // Of three holders at one site, one keeps to an old answer.
+        Outcome<ReadOnlyMemory<byte>>? old = null;
+        foreach (var liar in site.Enclaves.Skip(1).Take(1))
+            liar.Intercept = (kind, honest) => kind == EnclaveCallKind.Freezes ? old ??= honest : honest;
+        await site.Grid.GetFreezesAsync(site.Cluster, Scene.Key.Key, Cancellation).OrSetback();
         var copy = site.Database.Copy();
         await RefuseListedAsync([payee]);
 
         Desk.Estate.Troubles[Part.Grid].IsSet = true;
         Withhold(EnclaveCallKind.Freeze, Desk.Estate.Enclaves.Except(site.Enclaves));
+        Withhold(EnclaveCallKind.Freezes, site.Enclaves.Skip(2));
         await site.RestartAsync(() => site.Database.GoBackTo(copy));
         await InsistAsync("the approval", () => ApproveAsync(first));
         await World.SleepAsync(60);

@@ -26,8 +26,11 @@ internal sealed class FreezesGrain(
 
     private static readonly TimeSpan MaxClockError = TimeSpan.FromDays(1);
 
+    // Longer than a removal takes to go to the other sites and back.
+    private static readonly TimeSpan EchoesFor = TimeSpan.FromSeconds(15);
+
     private readonly DateTimeOffset _started = time.GetUtcNow();
-    private readonly HashSet<(Hash256 Key, FreezeMark Mark)> _passedOn = [];
+    private readonly Dictionary<(Hash256 Key, FreezeMark Mark), long> _passedOn = [];
 
     public Task<FreezeReports> ListAsync(CancellationToken cancellationToken) =>
         Task.FromResult(new FreezeReports(kept.State.All) { GrainStarted = _started });
@@ -55,9 +58,9 @@ internal sealed class FreezesGrain(
         if (kept.State.Covers(heard) || await AdmittingAsync(heard) is not (var cluster, var policy))
             return;
 
-        // A removal could be a replay, which only holders can tell. It is brought to them once, since other sites hear that in turn.
+        // A removal could be a replay, which only holders can tell. It is brought to them seldom, since other sites hear that in turn.
         if (heard.Mark.Payee is not null)
-            _ = await AskHoldersAsync(cluster, heard.Key, mayBring: told => _passedOn.Add((told.Key, told.Mark)));
+            _ = await AskHoldersAsync(cluster, heard.Key, MayPassOn);
         else if (await CheckCertificateAsync(FreezeCheck.Under(policy, heard).Value) is null && CheckRound(heard, policy) is null)
             await ChangeAsync(state => state.WithoutLifted(heard.Key, policy).With(heard, cluster, policy, time.GetUtcNow()));
     }
@@ -90,6 +93,14 @@ internal sealed class FreezesGrain(
         return new FreezeReports([.. reports]);
     }
 
+    private bool MayPassOn(KeyFreeze told)
+    {
+        if (_passedOn.TryGetValue((told.Key, told.Mark), out var last) && time.GetElapsedTime(last) < EchoesFor)
+            return false;
+        _passedOn[(told.Key, told.Mark)] = time.GetTimestamp();
+        return true;
+    }
+
     // Takes in what this site's holders have. Answers the removals that other sites have not confirmed; null where too little was told.
     private async Task<(FreezeHolders Holders, List<KeyFreeze>? Undecided)> AskHoldersAsync(
         ClusterId cluster,
@@ -100,9 +111,17 @@ internal sealed class FreezesGrain(
         var holders = await courier.HoldersAsync(key, cluster);
         var told = await courier.CollectAsync(key, holders.Local);
         List<KeyFreeze> heard = [.. told.SelectMany(freezes => freezes.All)];
-        List<KeyFreeze>? undecided = [];
+        List<KeyFreeze> undecided = [];
         if (Unknown(heard).Any())
-            undecided = await PolicyAsync(key, cluster) is { } policy ? await TakeInAsync(heard, cluster, policy, holders, mayBring) : null;
+        {
+            if (await PolicyAsync(key, cluster) is not { } policy)
+                return (holders, null);
+            undecided = await TakeInAsync(heard, cluster, policy, holders, mayBring);
+
+            // A silent holder may be the one that proves a removal.
+            if (told.Count < holders.Local.Length && Unknown(heard).Except(undecided).Any(freeze => WouldStand(freeze, policy)))
+                return (holders, null);
+        }
 
         // A site with few holders goes on without them, as its key does.
         return (holders, told.Count < Math.Min(holders.Faulty + 1, holders.Local.Length - holders.Faulty) ? null : undecided);
@@ -149,7 +168,7 @@ internal sealed class FreezesGrain(
         foreach (var freeze in areProven[true])
             await StoreAsync(freeze);
         await Task.WhenAll(areProven[false].Take(MaxUnproven).Where(mayBring).Select(StoreIfHoldersDoAsync));
-        return [.. Unknown(areProven[false]).Where(freeze => FreezeCheck.Under(policy, freeze).Refusal is null)];
+        return [.. Unknown(areProven[false]).Where(freeze => WouldStand(freeze, policy))];
 
         int TellersOf(KeyFreeze removal) => heard.Count(told => told.Mark == removal.Mark);
 
@@ -171,6 +190,9 @@ internal sealed class FreezesGrain(
         Task StoreAsync(KeyFreeze freeze) =>
             ChangeAsync(state => state.Covers(freeze) ? state : state.With(freeze, cluster, policy, time.GetUtcNow()));
     }
+
+    private static bool WouldStand(KeyFreeze freeze, KeyPolicy policy) =>
+        !freeze.Mark.IsEndedBy(policy) && FreezeCheck.Under(policy, freeze).Refusal is null;
 
     // What most nodes tell comes first.
     private IEnumerable<KeyFreeze> Unknown(IEnumerable<KeyFreeze> heard) =>
