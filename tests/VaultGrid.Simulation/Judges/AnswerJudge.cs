@@ -18,8 +18,16 @@ internal sealed class AnswerJudge(Desk desk, DeskModel model)
 
     private World World => desk.World;
 
-    public void Judge(Withdrawal one, Refusal refusal, TimeSpan asked) =>
+    public void Judge(Withdrawal one, Refusal refusal, TimeSpan asked)
+    {
+        // A funding makes several blocks final at once, which the account may see before the watcher does.
+        if (
+            refusal is { Code: RefusalCode.GridUnavailable, Reason.Kind: ReasonKind.DepositsUnread }
+            && desk.Accounts.Any(account => account.Chain == one.Account.Chain && account.WasFundedSince(asked - Troubles.Aftermath))
+        )
+            return;
         Judge(one, Causes.Of(refusal), asked, Promise.RefusalIsDue, $"{one.Id} is refused with {refusal}");
+    }
 
     public void Judge(Withdrawal one, PaymentStatus payment, TimeSpan asked)
     {

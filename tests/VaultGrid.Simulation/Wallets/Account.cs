@@ -27,6 +27,8 @@ internal sealed class Account(string name, SimulatedChain chain, int number)
     /// <summary>The first funding always counts, since the first day waits for it.</summary>
     public decimal FundedBefore(TimeSpan time) => Funding * (1 + _fundings.Skip(1).Count(funded => funded < time));
 
+    public bool WasFundedSince(TimeSpan time) => _fundings.Skip(1).Any(funded => funded >= time);
+
     /// <summary>Pays in the same amount of each asset, and makes that final.</summary>
     public void Fund(TimeSpan now)
     {
