@@ -9,6 +9,7 @@ namespace VaultGrid.Grains.Tests.Desks;
 public sealed class HeldPaymentTests : PayingDeskTests
 {
     private static readonly ReplacementOrder Stop = new() { Stop = true };
+    private static readonly Outcome<ReadOnlyMemory<byte>> Late = new Refusal(RefusalCode.EnclaveDetached, "late");
 
     private readonly List<Simulation.Payout> _sent = [];
 
@@ -239,37 +240,63 @@ public sealed class HeldPaymentTests : PayingDeskTests
         Assert.Empty(Assert.Single(told.Items).Lacking);
     }
 
-    [Theory, InlineData("four-sites"), InlineData("ecdsa")]
-    public async Task Lost_removal_holds_a_signed_payment_while_other_holders_do_not_confirm_it(string holders)
+    [Theory]
+    [InlineData("four-sites", false), InlineData("four-sites", true), InlineData("two-sites", false), InlineData("ecdsa", false)]
+    public async Task Lost_removal_holds_a_signed_payment_while_other_holders_do_not_confirm_it(string holders, bool losesPolicy)
     {
         await OpenAsync($"evm+{holders}", handsInFrozen: false);
-        var (site, payee, other) = (Desk.Estate.Home, OrderOf("any", "1").To, Chain.Ledger.StrangerAddress(200));
-        await Scene.Key.ChangeRoutinelyAsync(site, policy => RoutineChanges.AddPayees(policy, [new NewPayee(payee), new NewPayee(other)]));
-        var order = OrderOf("first", "1") with { To = other, GivesWay = false };
-        var first = await Wallet.SendAsync(Hot, order, Cancellation).OrSetback();
-        await ApproveAsync(await Wallet.SendAsync(Hot, OrderOf("theft", "2") with { GivesWay = false }, Cancellation).OrSetback());
-        await UntilAsync("theft", Signed);
-
-        // Of three holders at one site, one keeps to an old answer.
-        Outcome<ReadOnlyMemory<byte>>? old = null;
-        foreach (var liar in site.Enclaves.Skip(1).Take(1))
-            liar.Intercept = (kind, honest) => kind == EnclaveCallKind.Freezes ? old ??= honest : honest;
-        await site.Grid.GetFreezesAsync(site.Cluster, Scene.Key.Key, Cancellation).OrSetback();
+        var (site, payee) = (Desk.Estate.Home, OrderOf("any", "1").To);
+        var first = await SignBehindAnotherAsync();
+        var before = site.Enclaves[0].Answer(EnclaveCallKind.Freezes, []);
         var copy = site.Database.Copy();
+        if (losesPolicy)
+            await PolicyChanges.ChangePriceAsync(Scene, site);
         await RefuseListedAsync([payee]);
 
         Desk.Estate.Troubles[Part.Grid].IsSet = true;
         Withhold(EnclaveCallKind.Freeze, Desk.Estate.Enclaves.Except(site.Enclaves));
         Withhold(EnclaveCallKind.Freezes, site.Enclaves.Skip(2));
+        foreach (var liar in site.Enclaves.Skip(1).Take(1))
+            liar.Intercept = (kind, honest) =>
+                kind switch
+                {
+                    EnclaveCallKind.Freezes => before,
+                    EnclaveCallKind.Freeze => Late,
+                    _ => honest,
+                };
         await site.RestartAsync(() => site.Database.GoBackTo(copy));
         await InsistAsync("the approval", () => ApproveAsync(first));
-        await World.SleepAsync(60);
-
-        Assert.False(WasTheftSent);
-        Assert.Contains("too few holders", (await GetAsync("first")).Detail, StringComparison.Ordinal);
-        Withhold(null, Desk.Estate.Enclaves);
         await UntilAsync("first", Final);
+
+        var held = await GetAsync("theft");
+        Assert.Equal((null, false), (held.StoppedBy, WasTheftSent));
+        Assert.Contains("whether its payee is removed", held.Detail, StringComparison.Ordinal);
+        Withhold(null, Desk.Estate.Enclaves);
+        await World.SleepAsync(45);
         Assert.Equal(($"the removal of {payee}", false), ((await GetAsync("theft")).StoppedBy, WasTheftSent));
+    }
+
+    [Theory, InlineData("ecdsa"), InlineData("cluster-key"), InlineData("two-sites"), InlineData("four-sites")]
+    public async Task Holder_that_tells_an_old_removal_stops_no_payment_to_a_payee_who_is_back(string holders)
+    {
+        await OpenAsync($"evm+{holders}", handsInFrozen: false);
+        var (site, payee) = (Desk.Estate.Home, OrderOf("any", "1").To);
+        var first = await SignBehindAnotherAsync(whenListed: async () =>
+        {
+            await RefuseListedAsync([payee]);
+            await World.SleepAsync(5);
+            var old = site.Enclaves[0].Answer(EnclaveCallKind.Freezes, []);
+            await Scene.Key.ChangeRoutinelyAsync(site, policy => RoutineChanges.RemovePayee(policy, payee, null));
+            await Scene.Key.ChangeRoutinelyAsync(site, policy => RoutineChanges.AddPayee(policy, payee, null, null));
+            await World.SleepAsync(35);
+            site.Enclaves[0].Intercept = (kind, honest) => kind == EnclaveCallKind.Freezes ? old : honest;
+        });
+
+        Desk.Estate.Troubles[Part.Grid].IsSet = true;
+        await site.RestartAsync();
+        await InsistAsync("the approval", () => ApproveAsync(first));
+
+        Assert.Null((await UntilAsync("theft", Final)).StoppedBy);
     }
 
     [Fact]
@@ -312,7 +339,20 @@ public sealed class HeldPaymentTests : PayingDeskTests
     private static void Withhold(EnclaveCallKind? answers, IEnumerable<SimulatedEnclave> enclaves)
     {
         foreach (var enclave in enclaves)
-            enclave.Intercept = (kind, honest) => kind == answers ? new Refusal(RefusalCode.EnclaveDetached, "late") : honest;
+            enclave.Intercept = (kind, honest) => kind == answers ? Late : honest;
+    }
+
+    // The payment 'theft' is signed, and waits behind the one that this answers, which has another payee and no approvals yet.
+    private async Task<PaymentStatus> SignBehindAnotherAsync(Func<Task>? whenListed = null)
+    {
+        NewPayee[] payees = [new(OrderOf("any", "1").To), new(Chain.Ledger.StrangerAddress(200))];
+        await Scene.Key.ChangeRoutinelyAsync(Desk.Estate.Home, policy => RoutineChanges.AddPayees(policy, payees));
+        await (whenListed?.Invoke() ?? Task.CompletedTask);
+        var order = OrderOf("first", "1") with { To = payees[1].Address, GivesWay = false };
+        var first = await Wallet.SendAsync(Hot, order, Cancellation).OrSetback();
+        await ApproveAsync(await Wallet.SendAsync(Hot, OrderOf("theft", "2") with { GivesWay = false }, Cancellation).OrSetback());
+        await UntilAsync("theft", Signed);
+        return first;
     }
 
     // As for a list's last address: the change takes only the next number.

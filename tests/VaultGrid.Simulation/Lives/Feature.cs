@@ -47,4 +47,7 @@ internal enum Feature
 
     /// <summary>A symmetric Domain beside the key, with programs that outlive its rotations.</summary>
     Domain = 1 << 19,
+
+    /// <summary>Two holders at each. Only tests have it: the loss of either site is more than the key outlives.</summary>
+    TwoSites = 1 << 20,
 }

@@ -18,6 +18,7 @@ internal sealed record Setup(Feature Features)
         (ClusterKey, 35, setup => !setup.Has(OwnKey | Schnorr)),
         (Ecdsa, Always, setup => !setup.Has(OwnKey | Schnorr | ClusterKey)),
         (FourSites, 8, setup => setup.Has(Ecdsa)),
+        (TwoSites, 0, setup => setup.Has(Ecdsa) && setup.IsOneSite),
         (FourHolders, 25, setup => setup.IsOneSite),
         (SpareNode, 30, setup => setup is { IsWholeDesk: true, IsShared: true }),
         (Treasury, 50, setup => setup.HasRules),
@@ -42,7 +43,7 @@ internal sealed record Setup(Feature Features)
 
     public bool IsShared => Has(Ecdsa | Schnorr);
 
-    public bool IsOneSite => !Has(FourSites);
+    public bool IsOneSite => !Has(FourSites | TwoSites);
 
     public bool HasWallet => Has(Evm | Bitcoin);
 
@@ -52,11 +53,14 @@ internal sealed record Setup(Feature Features)
     /// <summary>True with own calls and deposits. Across sites, own calls under pins would need a client that reaches each site.</summary>
     public bool IsWholeDesk => HasRules && IsOneSite;
 
-    public int Sites => IsOneSite ? 1 : 4;
+    public int Sites =>
+        IsOneSite ? 1
+        : Has(TwoSites) ? 2
+        : 4;
 
-    public int Holders => Has(FourHolders | FourSites) ? 4 : 3;
+    public int Holders => Has(FourHolders | FourSites | TwoSites) ? 4 : 3;
 
-    public int NodesPerSite => IsOneSite ? Holders + SpareNodes : 1;
+    public int NodesPerSite => IsOneSite ? Holders + SpareNodes : Holders / Sites;
 
     private int SpareNodes =>
         Has(Schnorr) ? 3

@@ -62,4 +62,8 @@ public sealed record FreezeReports([property: Id(0)] ImmutableArray<FreezeReport
     /// <summary>In a listing: when the grain read its record. A failover may have taken freezes from that.</summary>
     [Id(1), Droppable, JsonIgnore]
     public DateTimeOffset? GrainStarted { get; init; }
+
+    /// <summary>Removals that a holder tells, and of which too few holders say whether they stand.</summary>
+    [Id(2), Droppable, JsonIgnore]
+    public IReadOnlyList<GivenFreeze>? Doubted { get; init; }
 }

@@ -15,6 +15,9 @@ internal sealed class FreezeCourier(
     TimeProvider time
 )
 {
+    /// <summary>How many freezes that don't verify are offered at a time. A liar can invent any number, and each costs a call.</summary>
+    public const int MaxUnverified = 8;
+
     /// <summary>The freezes that this grid's nodes have, once for each node.</summary>
     public async Task<List<(ClusterId Cluster, KeyFreeze Freeze)>> CollectAsync()
     {
@@ -66,11 +69,18 @@ internal sealed class FreezeCourier(
         return [.. holders.Where((_, place) => answers[place].Refusal is null)];
     }
 
-    /// <summary>How many holders know a policy that has carried a removal out.</summary>
-    public async Task<int> CountCarriedOutAsync(KeyFreeze removal, ImmutableArray<NodeId> holders)
+    /// <summary>Offers a removal to holders, and counts their answers. One that is silent or in trouble counts for nothing.</summary>
+    public async Task<(int Stored, int CarriedOut, int Denied)> OfferAsync(KeyFreeze removal, ImmutableArray<NodeId> holders)
     {
-        var answers = await Task.WhenAll(holders.Select(node => AskAsync(node, new FreezeCall(removal), options.Value.StatusTimeout)));
-        return answers.Count(answer => answer.Refusal?.Code == RefusalCode.PolicySuperseded);
+        var answers = await Task.WhenAll(holders.Select(node => AskAsync(node, new FreezeCall(removal), 2 * options.Value.StatusTimeout)));
+        var codes = Array.ConvertAll(answers, answer => answer.Refusal?.Code);
+        return (
+            codes.Count(code => code is null),
+            codes.Count(code => code is RefusalCode.PolicySuperseded),
+            codes.Count(code =>
+                code is RefusalCode.PolicySuperseded or RefusalCode.ApprovalQuorum or RefusalCode.StateStale or RefusalCode.InputMalformed
+            )
+        );
     }
 
     private async Task<ImmutableArray<NodeReport>> ReportsAsync(ClusterId cluster) =>
@@ -91,4 +101,8 @@ internal sealed class FreezeCourier(
 /// <param name="All">Those at all sites.</param>
 /// <param name="Local">Those at this site. No other tells this grid which freezes it has.</param>
 /// <param name="Faulty">How many may lie.</param>
-internal sealed record FreezeHolders(ImmutableArray<NodeId> All, ImmutableArray<NodeId> Local, int Faulty);
+internal sealed record FreezeHolders(ImmutableArray<NodeId> All, ImmutableArray<NodeId> Local, int Faulty)
+{
+    /// <summary>True where so many answers from this site include an honest one. A site with few holders goes on without, as its key does.</summary>
+    public bool AreEnough(int answers) => answers >= Math.Min(Faulty + 1, Local.Length - Faulty);
+}

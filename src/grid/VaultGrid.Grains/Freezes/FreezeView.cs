@@ -70,6 +70,9 @@ internal sealed class FreezeView(
         return known.IsSure ? known.Freezes.OfKey(key) : Unsure;
     }
 
+    /// <summary>The removals that were in doubt when <see cref="SurelyOfAsync"/> last asked.</summary>
+    public FreezeSet DoubtedOf(Hash256 key) => _snapshot.Doubted.OfKey(key);
+
     /// <summary>
     /// Has the holders tell a key's freezes, once after each start of the grain: a failover may have lost one from the database.
     /// </summary>
@@ -162,7 +165,10 @@ internal sealed class FreezeView(
             return _snapshot = _snapshot with { Generation = generation, Taken = time.GetTimestamp(), IsSure = false };
         var told = await listing;
         var freezes = FreezeSet.Of(told.All.Select(report => report.Freeze.Read()));
-        return _snapshot = new Snapshot(freezes, generation, asked, IsSure: true, told.GrainStarted);
+        return _snapshot = new Snapshot(freezes, generation, asked, IsSure: true, told.GrainStarted)
+        {
+            Doubted = FreezeSet.Of((told.Doubted ?? []).Select(given => given.Read())),
+        };
     }
 
     private static ReadOnlyMemory<byte> CallerOf(ReadOnlyMemory<byte> asked) =>
@@ -180,5 +186,8 @@ internal sealed class FreezeView(
         }
     }
 
-    private sealed record Snapshot(FreezeSet Freezes, int Generation, long Taken, bool IsSure, DateTimeOffset? GrainStarted = null);
+    private sealed record Snapshot(FreezeSet Freezes, int Generation, long Taken, bool IsSure, DateTimeOffset? GrainStarted = null)
+    {
+        public FreezeSet Doubted { get; init; } = FreezeSet.None;
+    }
 }

@@ -21,19 +21,19 @@ internal sealed class FreezesGrain(
     // Well below what an enclave takes at a time, so that other keys' signatures find room.
     private const int KeysAtOnce = 32;
 
-    // A liar can invent any number, and each costs a call of every holder.
-    private const int MaxUnproven = 8;
-
     private static readonly TimeSpan MaxClockError = TimeSpan.FromDays(1);
 
-    // Longer than a removal takes to go to the other sites and back.
-    private static readonly TimeSpan EchoesFor = TimeSpan.FromSeconds(15);
-
     private readonly DateTimeOffset _started = time.GetUtcNow();
-    private readonly Dictionary<(Hash256 Key, FreezeMark Mark), long> _passedOn = [];
+    private readonly RemovalIntake _removals = new(courier, view, time);
 
     public Task<FreezeReports> ListAsync(CancellationToken cancellationToken) =>
-        Task.FromResult(new FreezeReports(kept.State.All) { GrainStarted = _started });
+        Task.FromResult(
+            new FreezeReports(kept.State.All)
+            {
+                GrainStarted = _started,
+                Doubted = [.. _removals.Doubted.Select(doubt => new GivenFreeze(doubt.Removal.ToString()))],
+            }
+        );
 
     public async Task<Answer<FreezeReports>> FreezeAsync(ClusterId cluster, GivenFreeze freeze, CancellationToken cancellationToken)
     {
@@ -58,22 +58,17 @@ internal sealed class FreezesGrain(
         if (kept.State.Covers(heard) || await AdmittingAsync(heard) is not (var cluster, var policy))
             return;
 
-        // A removal could be a replay, which only holders can tell. It is brought to them seldom, since other sites hear that in turn.
+        // A removal could be a replay, which only holders can tell.
         if (heard.Mark.Payee is not null)
-            _ = await AskHoldersAsync(cluster, heard.Key, MayPassOn);
+            _ = await AskHoldersAsync(cluster, heard.Key, isHeard: true);
         else if (await CheckCertificateAsync(FreezeCheck.Under(policy, heard).Value) is null && CheckRound(heard, policy) is null)
             await ChangeAsync(state => state.WithoutLifted(heard.Key, policy).With(heard, cluster, policy, time.GetUtcNow()));
     }
 
-    public async Task<Answer<FreezeReports>> RecallAsync(ClusterId cluster, Hash256 key, CancellationToken cancellationToken)
-    {
-        var (holders, undecided) = await AskHoldersAsync(cluster, key, mayBring: _ => true);
-        return undecided is not null && Array.TrueForAll(await Task.WhenAll(undecided.Select(IsCarriedOutAsync)), isOver => isOver)
+    public async Task<Answer<FreezeReports>> RecallAsync(ClusterId cluster, Hash256 key, CancellationToken cancellationToken) =>
+        await AskHoldersAsync(cluster, key, isHeard: false)
             ? new FreezeReports([.. kept.State.Of(key)])
-            : new Refusal(RefusalCode.GridUnavailable, "too few holders tell now whether the key is frozen, or a payee removed");
-
-        async Task<bool> IsCarriedOutAsync(KeyFreeze removal) => await courier.CountCarriedOutAsync(removal, holders.All) > holders.Faulty;
-    }
+            : new Refusal(RefusalCode.GridUnavailable, "too few holders tell now whether the key is frozen");
 
     public async Task<Answer<FreezeReports>> SpreadAsync(Hash256? key, CancellationToken cancellationToken)
     {
@@ -82,6 +77,7 @@ internal sealed class FreezesGrain(
         var frozen = kept
             .State.All.Select(report => (report.Key, report.Cluster))
             .Concat(told.Select(one => (one.Freeze.Key, one.Cluster)))
+            .Concat(_removals.Doubted.Select(doubt => (doubt.Removal.Key, doubt.Cluster)))
             .Where(one => key is null || one.Key == key)
             .DistinctBy(one => one.Key);
 
@@ -93,38 +89,28 @@ internal sealed class FreezesGrain(
         return new FreezeReports([.. reports]);
     }
 
-    private bool MayPassOn(KeyFreeze told)
-    {
-        if (_passedOn.TryGetValue((told.Key, told.Mark), out var last) && time.GetElapsedTime(last) < EchoesFor)
-            return false;
-        _passedOn[(told.Key, told.Mark)] = time.GetTimestamp();
-        return true;
-    }
-
-    // Takes in what this site's holders have. Answers the removals that other sites have not confirmed; null where too little was told.
-    private async Task<(FreezeHolders Holders, List<KeyFreeze>? Undecided)> AskHoldersAsync(
-        ClusterId cluster,
-        Hash256 key,
-        Func<KeyFreeze, bool> mayBring
-    )
+    // Takes in what this site's holders have. False where too few have answered.
+    private async Task<bool> AskHoldersAsync(ClusterId cluster, Hash256 key, bool isHeard)
     {
         var holders = await courier.HoldersAsync(key, cluster);
+        var doubted = _removals.DoubtedOf(key);
         var told = await courier.CollectAsync(key, holders.Local);
         List<KeyFreeze> heard = [.. told.SelectMany(freezes => freezes.All)];
-        List<KeyFreeze> undecided = [];
-        if (Unknown(heard).Any())
+        if (Unknown(heard).Any() || doubted is not [])
         {
             if (await PolicyAsync(key, cluster) is not { } policy)
-                return (holders, null);
-            undecided = await TakeInAsync(heard, cluster, policy, holders, mayBring);
-
-            // A silent holder may be the one that proves a removal.
-            if (told.Count < holders.Local.Length && Unknown(heard).Except(undecided).Any(freeze => WouldStand(freeze, policy)))
-                return (holders, null);
+                return !Unknown(heard).Any() && holders.AreEnough(told.Count);
+            await Task.WhenAll(
+                TakeInFreezesAsync(heard, cluster, policy, holders),
+                _removals.DecideAsync(
+                    new RemovalInquiry(cluster, holders, policy, told, doubted, isHeard),
+                    [.. Unknown([.. heard, .. doubted]).Where(IsRemoval)],
+                    removal => StoreAsync(removal, cluster, policy)
+                )
+            );
         }
 
-        // A site with few holders goes on without them, as its key does.
-        return (holders, told.Count < Math.Min(holders.Faulty + 1, holders.Local.Length - holders.Faulty) ? null : undecided);
+        return holders.AreEnough(told.Count);
     }
 
     private async Task<FreezeReport[]> SpreadAsync(Hash256 key, ClusterId cluster, IEnumerable<KeyFreeze> heard, bool isNew = false)
@@ -135,15 +121,20 @@ internal sealed class FreezesGrain(
 
         await ChangeAsync(state => state.WithoutLifted(key, policy));
         var holders = await courier.HoldersAsync(key, cluster);
-        _ = await TakeInAsync([.. heard], cluster, policy, holders, mayBring: _ => true);
+        await TakeInFreezesAsync(heard, cluster, policy, holders);
         if (!isNew)
+        {
             await Task.WhenAll(kept.State.Of(key).Where(report => report.Mark().Payee is not null).Select(DropIfCarriedOutAsync));
+            if (Unknown(heard).Any(IsRemoval) || _removals.DoubtedOf(key) is not [])
+                _ = await AskHoldersAsync(cluster, key, isHeard: false);
+        }
+
         return await Task.WhenAll(kept.State.Of(key).Select(BringAsync));
 
         // This grid may have missed the policy between a payee's removal and their return.
         async Task DropIfCarriedOutAsync(FreezeReport removal)
         {
-            if (await courier.CountCarriedOutAsync(removal.Freeze.Read(), holders.All) > holders.Faulty)
+            if ((await courier.OfferAsync(removal.Freeze.Read(), holders.All)).CarriedOut > holders.Faulty)
                 await ChangeAsync(state => state with { All = state.All.Remove(removal) });
         }
 
@@ -154,45 +145,27 @@ internal sealed class FreezesGrain(
         }
     }
 
-    // One node may lie. Holders also know the earlier policies, under which a freeze may have been signed, or a removal carried out.
-    // Answers the well-signed removals that are still not stored.
-    private async Task<List<KeyFreeze>> TakeInAsync(
-        List<KeyFreeze> heard,
-        ClusterId cluster,
-        KeyPolicy policy,
-        FreezeHolders holders,
-        Func<KeyFreeze, bool> mayBring
-    )
+    // One node may lie. Holders also know the earlier policies, under which a freeze may have been signed.
+    private async Task TakeInFreezesAsync(IEnumerable<KeyFreeze> heard, ClusterId cluster, KeyPolicy policy, FreezeHolders holders)
     {
-        var areProven = Unknown(heard).Where(MayStand).ToLookup(IsProven);
-        foreach (var freeze in areProven[true])
-            await StoreAsync(freeze);
-        await Task.WhenAll(areProven[false].Take(MaxUnproven).Where(mayBring).Select(StoreIfHoldersDoAsync));
-        return [.. Unknown(areProven[false]).Where(freeze => WouldStand(freeze, policy))];
-
-        int TellersOf(KeyFreeze removal) => heard.Count(told => told.Mark == removal.Mark);
-
-        // A removal stays well signed after its payee was added again, so only more holders than may lie show that it stands.
-        bool IsProven(KeyFreeze freeze) =>
-            FreezeCheck.Under(policy, freeze).Refusal is null && (freeze.Mark.Payee is null || TellersOf(freeze) > holders.Faulty);
-
-        // A site with fewer holders asks the others about a removal that all of its own have.
-        bool MayStand(KeyFreeze freeze) =>
-            !freeze.Mark.IsEndedBy(policy)
-            && (freeze.Mark.Payee is null || TellersOf(freeze) >= Math.Min(holders.Faulty + 1, holders.Local.Length));
+        var areVerified = Unknown(heard)
+            .Where(freeze => !IsRemoval(freeze) && !freeze.Mark.IsEndedBy(policy))
+            .ToLookup(freeze => FreezeCheck.Under(policy, freeze).Refusal is null);
+        foreach (var freeze in areVerified[true])
+            await StoreAsync(freeze, cluster, policy);
+        await Task.WhenAll(areVerified[false].Take(FreezeCourier.MaxUnverified).Select(StoreIfHoldersDoAsync));
 
         async Task StoreIfHoldersDoAsync(KeyFreeze freeze)
         {
             if ((await courier.BringAsync(freeze, holders.All)).Length > holders.Faulty)
-                await StoreAsync(freeze);
+                await StoreAsync(freeze, cluster, policy);
         }
-
-        Task StoreAsync(KeyFreeze freeze) =>
-            ChangeAsync(state => state.Covers(freeze) ? state : state.With(freeze, cluster, policy, time.GetUtcNow()));
     }
 
-    private static bool WouldStand(KeyFreeze freeze, KeyPolicy policy) =>
-        !freeze.Mark.IsEndedBy(policy) && FreezeCheck.Under(policy, freeze).Refusal is null;
+    private static bool IsRemoval(KeyFreeze freeze) => freeze.Mark.Payee is not null;
+
+    private Task StoreAsync(KeyFreeze freeze, ClusterId cluster, KeyPolicy policy) =>
+        ChangeAsync(state => state.Covers(freeze) ? state : state.With(freeze, cluster, policy, time.GetUtcNow()));
 
     // What most nodes tell comes first.
     private IEnumerable<KeyFreeze> Unknown(IEnumerable<KeyFreeze> heard) =>

@@ -8,6 +8,8 @@ namespace VaultGrid.Grains.Wallets;
 /// </summary>
 internal sealed class FreezeHold(FreezeView freezes, AccountPolicyReader terms, AccountState state)
 {
+    private static readonly Refusal InDoubt = new(RefusalCode.GridUnavailable, "too few holders tell now whether its payee is removed");
+
     /// <summary>Stops the payments to removed payees, and has the held ones say why they wait. Answers which are held.</summary>
     public ValueTask<Predicate<Payment>> ApplyAsync(IReadOnlyList<Payment> signed) => ApplyAsync(signed, unrecalled: null);
 
@@ -68,7 +70,7 @@ internal sealed class FreezeHold(FreezeView freezes, AccountPolicyReader terms, 
         if (signed.Any(MayLosePayee))
             _ = (await terms.RecentAsync()).Is(out inForce, out unread);
         _ = (await freezes.SurelyOfAsync(key)).Is(out var standing, out var unsure);
-        var known = FreezeSet.Of([.. standing?.All ?? [], .. inForce?.Freezes.All ?? []]);
+        var (known, doubted) = (FreezeSet.Of([.. standing?.All ?? [], .. inForce?.Freezes.All ?? []]), freezes.DoubtedOf(key));
         if (signed.Where(payment => !ReferenceEquals(Judged(payment), payment)).ToList() is [_, ..] changing)
             await state.ChangeAsync([.. changing.Select(payment => (payment.Id, (Func<Payment, Payment>)Judged))]);
         return payment => WhyHeld(payment) is not null;
@@ -84,6 +86,7 @@ internal sealed class FreezeHold(FreezeView freezes, AccountPolicyReader terms, 
                 ? known.Forbids(ClientsOf(payment))
                     ?? unsure
                     ?? unrecalled
+                    ?? (RemovedPayeeOf(payment, inForce: null, doubted) is null ? null : InDoubt)
                     ?? (MayLosePayee(payment) && unread?.Code.IsRetriable() is true ? unread : null)
                 : null;
     }
