@@ -300,19 +300,95 @@ public sealed class HeldPaymentTests : PayingDeskTests
     }
 
     [Fact]
-    public async Task Removal_that_another_site_brings_again_is_learned_after_a_failed_recall()
+    public async Task Removal_that_another_site_carries_out_at_once_stops_a_signed_payment()
+    {
+        await OpenAsync("evm+two-sites", handsInFrozen: false);
+        var (estate, payee) = (Desk.Estate, OrderOf("any", "1").To);
+        var (slow, far) = (estate.Home.Enclaves[1], estate.Sites[^1]);
+        var first = await SignBehindAnotherAsync();
+        var (basis, holders) = await Scene.Key.DescribeAsync(far);
+        var next = RoutineChanges.RemovePayee(basis, payee, null).Value;
+        var asked = estate.Admins.Papers.ChangePolicy(Scene.Key.Key, basis, next) with { Removes = PayeeRemoval.MarksOf(basis, next) };
+        slow.Intercept = (kind, honest) =>
+        {
+            if (kind == EnclaveCallKind.Freeze)
+            {
+                slow.Intercept = null;
+                slow.Pause();
+            }
+
+            return honest;
+        };
+        estate.Judge.Order.Executing(next);
+        var enacting = estate.Admins.EnactAsync(far, Administrators.For(asked, holders), next.ToUtf8());
+        await World.SleepAsync(3);
+        slow.Resume();
+        await enacting;
+        estate.Judge.Order.Enacted(next);
+        await World.SleepAsync(2);
+
+        await ApproveAsync(first);
+        await UntilAsync("first", Final);
+
+        Assert.Equal(($"the removal of {payee}", false), ((await GetAsync("theft")).StoppedBy, WasTheftSent));
+    }
+
+    [Fact]
+    public async Task Invented_removals_crowd_out_no_lost_one()
+    {
+        await OpenAsync("evm+two-sites", handsInFrozen: false);
+        var (site, others) = (Desk.Estate.Home, Enumerable.Range(201, 8).Select(Chain.Ledger.StrangerAddress).ToList());
+        await Scene.Key.ChangeRoutinelyAsync(site, policy =>
+            RoutineChanges.AddPayees(policy, [.. others.Select(one => new NewPayee(one))])
+        );
+        var first = await SignBehindAnotherAsync();
+        var (basis, _) = await Scene.Key.DescribeAsync(site);
+        var copy = site.Database.Copy();
+        await PolicyChanges.ChangePriceAsync(Scene, site);
+        await RefuseListedAsync([OrderOf("any", "1").To]);
+
+        // The silo's policy stays behind, so it can't verify the true removal either.
+        Desk.Estate.Troubles[Part.Grid].IsSet = true;
+        Withhold(EnclaveCallKind.DescribeHolding, Desk.Estate.Enclaves);
+        Invent(site.Enclaves[0], PayeeRemoval.MarksFor(basis, others));
+        await site.RestartAsync(() => site.Database.GoBackTo(copy));
+        await InsistAsync("the approval", () => ApproveAsync(first));
+        await UntilAsync("first", Final);
+
+        Assert.False(WasTheftSent);
+    }
+
+    [Fact]
+    public async Task Forged_copy_of_a_lost_removal_does_not_take_its_place()
+    {
+        await OpenAsync("evm+ecdsa", handsInFrozen: false);
+        var (site, payee) = (Desk.Estate.Home, OrderOf("any", "1").To);
+        await SignBehindAnotherAsync();
+        var (basis, _) = await Scene.Key.DescribeAsync(site);
+        var copy = site.Database.Copy();
+        await RefuseListedAsync([payee]);
+
+        Desk.Estate.Troubles[Part.Grid].IsSet = true;
+        Invent(site.Enclaves[0], PayeeRemoval.MarksFor(basis, [payee]));
+        await site.RestartAsync(() => site.Database.GoBackTo(copy));
+        await World.SleepAsync(45);
+        site.Enclaves[2].ForgetFreezes();
+
+        var told = await site.Grid.GetFreezesAsync(site.Cluster, Scene.Key.Key, Cancellation).OrSetback();
+        Assert.Empty(Assert.Single(told.Removals!).Lacking);
+    }
+
+    [Fact]
+    public async Task Removal_that_another_site_brings_is_learned_though_the_holder_here_tells_nothing()
     {
         await OpenAsync("evm+four-sites", handsInFrozen: false);
         var (home, last, payee) = (Desk.Estate.Home, Desk.Estate.Sites[^1], OrderOf("any", "1").To);
         await Scene.Key.ChangeRoutinelyAsync(home, policy => RoutineChanges.AddPayee(policy, payee, null, null));
         Withhold(EnclaveCallKind.Freezes, home.Enclaves);
-        await RefuseListedAsync([payee], last);
-        await World.SleepAsync(1);
         Assert.True(await IsInBookAsync());
 
-        Withhold(null, home.Enclaves);
-        await last.Grid.GetFreezesAsync(last.Cluster, Scene.Key.Key, Cancellation).OrSetback();
-        await World.SleepAsync(2);
+        await RefuseListedAsync([payee], last);
+        await World.SleepAsync(1);
 
         Assert.False(await IsInBookAsync());
     }
@@ -340,6 +416,14 @@ public sealed class HeldPaymentTests : PayingDeskTests
     {
         foreach (var enclave in enclaves)
             enclave.Intercept = (kind, honest) => kind == answers ? Late : honest;
+    }
+
+    // The holder tells these removals, without any approval, in place of its own.
+    private void Invent(SimulatedEnclave liar, IEnumerable<FreezeMark> marks)
+    {
+        var lie = new Model.Wire.WireWriter();
+        FreezeSet.Write(lie, FreezeSet.Of(marks.Select(mark => PayeeRemoval.Of(Scene.Key.Key, mark, []))));
+        liar.Intercept = (kind, honest) => kind == EnclaveCallKind.Freezes ? new ReadOnlyMemory<byte>(lie.ToArray()) : honest;
     }
 
     // The payment 'theft' is signed, and waits behind the one that this answers, which has another payee and no approvals yet.

@@ -65,5 +65,9 @@ public sealed record FreezeReports([property: Id(0)] ImmutableArray<FreezeReport
 
     /// <summary>Removals that a holder tells, and of which too few holders say whether they stand.</summary>
     [Id(2), Droppable, JsonIgnore]
-    public IReadOnlyList<GivenFreeze>? Doubted { get; init; }
+    public ImmutableArray<GivenFreeze> Doubted
+    {
+        get => field.IsDefault ? [] : field;
+        init;
+    }
 }

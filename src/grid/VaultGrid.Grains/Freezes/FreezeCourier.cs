@@ -83,6 +83,11 @@ internal sealed class FreezeCourier(
         );
     }
 
+    /// <summary>Has a shared key learn its holders' policy, which another site may have changed. False where that must be repeated.</summary>
+    public async Task<bool> CatchUpAsync(Hash256 key) =>
+        (await grains.GetGrain<ISharedKeyGrain>(key.ToString()).GetAsync(CancellationToken.None)).ToOutcome().Refusal?.Code.IsRetriable()
+            is not true;
+
     private async Task<ImmutableArray<NodeReport>> ReportsAsync(ClusterId cluster) =>
         (await grains.GetGrain<IClusterGrain>(cluster.ToString()).GetNodesAsync(CancellationToken.None)).Nodes;
 

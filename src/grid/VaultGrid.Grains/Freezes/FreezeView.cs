@@ -63,15 +63,16 @@ internal sealed class FreezeView(
         return isFree ? FreezeSet.None : await StandingAsync(key);
     }
 
-    /// <summary>A key's freezes for what no holder checks again, so never by a copy that could not be renewed.</summary>
-    public async ValueTask<Outcome<FreezeSet>> SurelyOfAsync(Hash256 key)
+    /// <summary>A key's freezes and doubted removals for what no holder checks again, so never by a copy that could not be renewed.</summary>
+    /// <param name="key">The hash of the key's birth record.</param>
+    /// <param name="needsRecall">Refuses a copy from a later start of the grain than the key's last recall: that has lost its doubts.</param>
+    public async ValueTask<Outcome<SureFreezes>> SurelyOfAsync(Hash256 key, bool needsRecall)
     {
         var known = await RenewedAsync();
-        return known.IsSure ? known.Freezes.OfKey(key) : Unsure;
+        return known.IsSure && (!needsRecall || IsRecalled(key, known))
+            ? new SureFreezes(known.Freezes.OfKey(key), known.Doubted.OfKey(key))
+            : Unsure;
     }
-
-    /// <summary>The removals that were in doubt when <see cref="SurelyOfAsync"/> last asked.</summary>
-    public FreezeSet DoubtedOf(Hash256 key) => _snapshot.Doubted.OfKey(key);
 
     /// <summary>
     /// Has the holders tell a key's freezes, once after each start of the grain: a failover may have lost one from the database.
@@ -82,7 +83,7 @@ internal sealed class FreezeView(
         var known = await RenewedAsync();
         if (!known.IsSure)
             return Unsure;
-        if (_recalled.GetValueOrDefault(key) == known.GrainStarted)
+        if (IsRecalled(key, known))
             return null;
         var recalling = Grain.RecallAsync(cluster, key, CancellationToken.None);
         await recalling.EndsWithinAsync(options.Value.EnclaveTimeout, time, CancellationToken.None);
@@ -152,6 +153,8 @@ internal sealed class FreezeView(
     private async ValueTask<Snapshot> RenewedAsync() =>
         _snapshot is { IsSure: true } known && IsCurrent(known) ? known : await AskAsync(options.Value.StatusTimeout);
 
+    private bool IsRecalled(Hash256 key, Snapshot known) => _recalled.GetValueOrDefault(key) == known.GrainStarted;
+
     private bool IsCurrent(Snapshot known) =>
         known.Generation == Volatile.Read(ref _generation) && time.GetElapsedTime(known.Taken) < FreshFor;
 
@@ -167,7 +170,7 @@ internal sealed class FreezeView(
         var freezes = FreezeSet.Of(told.All.Select(report => report.Freeze.Read()));
         return _snapshot = new Snapshot(freezes, generation, asked, IsSure: true, told.GrainStarted)
         {
-            Doubted = FreezeSet.Of((told.Doubted ?? []).Select(given => given.Read())),
+            Doubted = FreezeSet.Of(told.Doubted.Select(given => given.Read())),
         };
     }
 
@@ -191,3 +194,6 @@ internal sealed class FreezeView(
         public FreezeSet Doubted { get; init; } = FreezeSet.None;
     }
 }
+
+/// <summary>A key's freezes and removals, and the removals that are in doubt, as of one moment.</summary>
+internal sealed record SureFreezes(FreezeSet Standing, FreezeSet Doubted);

@@ -31,7 +31,7 @@ internal sealed class FreezesGrain(
             new FreezeReports(kept.State.All)
             {
                 GrainStarted = _started,
-                Doubted = [.. _removals.Doubted.Select(doubt => new GivenFreeze(doubt.Removal.ToString()))],
+                Doubted = [.. _removals.Doubts.Select(doubt => new GivenFreeze(doubt.Removal.ToString()))],
             }
         );
 
@@ -55,20 +55,32 @@ internal sealed class FreezesGrain(
     public async Task HearAsync(GivenFreeze freeze, CancellationToken cancellationToken)
     {
         var heard = freeze.Read();
-        if (kept.State.Covers(heard) || await AdmittingAsync(heard) is not (var cluster, var policy))
+        if (kept.State.Covers(heard))
             return;
 
-        // A removal could be a replay, which only holders can tell.
-        if (heard.Mark.Payee is not null)
-            _ = await AskHoldersAsync(cluster, heard.Key, isHeard: true);
-        else if (await CheckCertificateAsync(FreezeCheck.Under(policy, heard).Value) is null && CheckRound(heard, policy) is null)
+        // A holder of this site has taken the removal. It could be a replay, which only all holders can tell.
+        if (IsRemoval(heard) && await keys.FindAsync(heard.Key) is { } key)
+        {
+            _ = _removals.Doubt(heard, key.Clusters[0]);
+            await (await AskHoldersAsync(key.Clusters[0], heard.Key, isHeard: true)).Deciding;
+        }
+        else if (
+            await AdmittingAsync(heard) is var (cluster, policy)
+            && await CheckCertificateAsync(FreezeCheck.Under(policy, heard).Value) is null
+            && CheckRound(heard, policy) is null
+        )
             await ChangeAsync(state => state.WithoutLifted(heard.Key, policy).With(heard, cluster, policy, time.GetUtcNow()));
     }
 
-    public async Task<Answer<FreezeReports>> RecallAsync(ClusterId cluster, Hash256 key, CancellationToken cancellationToken) =>
-        await AskHoldersAsync(cluster, key, isHeard: false)
+    public async Task<Answer<FreezeReports>> RecallAsync(ClusterId cluster, Hash256 key, CancellationToken cancellationToken)
+    {
+        // Doubts hold their payees' payments, so no other payment waits for the decision.
+        var (areEnough, deciding) = await AskHoldersAsync(cluster, key, isHeard: false);
+        deciding.Ignore();
+        return areEnough
             ? new FreezeReports([.. kept.State.Of(key)])
             : new Refusal(RefusalCode.GridUnavailable, "too few holders tell now whether the key is frozen");
+    }
 
     public async Task<Answer<FreezeReports>> SpreadAsync(Hash256? key, CancellationToken cancellationToken)
     {
@@ -77,7 +89,7 @@ internal sealed class FreezesGrain(
         var frozen = kept
             .State.All.Select(report => (report.Key, report.Cluster))
             .Concat(told.Select(one => (one.Freeze.Key, one.Cluster)))
-            .Concat(_removals.Doubted.Select(doubt => (doubt.Removal.Key, doubt.Cluster)))
+            .Concat(_removals.Doubts.Select(doubt => (doubt.Removal.Key, doubt.Cluster)))
             .Where(one => key is null || one.Key == key)
             .DistinctBy(one => one.Key);
 
@@ -89,28 +101,23 @@ internal sealed class FreezesGrain(
         return new FreezeReports([.. reports]);
     }
 
-    // Takes in what this site's holders have. False where too few have answered.
-    private async Task<bool> AskHoldersAsync(ClusterId cluster, Hash256 key, bool isHeard)
+    // Takes in the freezes that this site's holders have, and begins to decide on their removals.
+    private async Task<(bool AreEnough, Task Deciding)> AskHoldersAsync(ClusterId cluster, Hash256 key, bool isHeard)
     {
         var holders = await courier.HoldersAsync(key, cluster);
-        var doubted = _removals.DoubtedOf(key);
+        var doubts = _removals.DoubtsOf(key);
         var told = await courier.CollectAsync(key, holders.Local);
         List<KeyFreeze> heard = [.. told.SelectMany(freezes => freezes.All)];
-        if (Unknown(heard).Any() || doubted is not [])
-        {
-            if (await PolicyAsync(key, cluster) is not { } policy)
-                return !Unknown(heard).Any() && holders.AreEnough(told.Count);
-            await Task.WhenAll(
-                TakeInFreezesAsync(heard, cluster, policy, holders),
-                _removals.DecideAsync(
-                    new RemovalInquiry(cluster, holders, policy, told, doubted, isHeard),
-                    [.. Unknown([.. heard, .. doubted]).Where(IsRemoval)],
-                    removal => StoreAsync(removal, cluster, policy)
-                )
-            );
-        }
+        if ((!Unknown(heard).Any() && doubts is []) || await PolicyAsync(key, cluster) is not { } policy)
+            return (holders.AreEnough(told.Count) && !Unknown(heard).Any(), Task.CompletedTask);
 
-        return holders.AreEnough(told.Count);
+        var deciding = _removals.DecideAsync(
+            new RemovalInquiry(cluster, holders, policy, told, doubts, isHeard),
+            removal => kept.State.Covers(removal),
+            removal => StoreAsync(removal, cluster, policy)
+        );
+        await TakeInFreezesAsync(heard, cluster, policy, holders);
+        return (holders.AreEnough(told.Count), deciding);
     }
 
     private async Task<FreezeReport[]> SpreadAsync(Hash256 key, ClusterId cluster, IEnumerable<KeyFreeze> heard, bool isNew = false)
@@ -125,8 +132,8 @@ internal sealed class FreezesGrain(
         if (!isNew)
         {
             await Task.WhenAll(kept.State.Of(key).Where(report => report.Mark().Payee is not null).Select(DropIfCarriedOutAsync));
-            if (Unknown(heard).Any(IsRemoval) || _removals.DoubtedOf(key) is not [])
-                _ = await AskHoldersAsync(cluster, key, isHeard: false);
+            if (Unknown(heard).Any(IsRemoval) || _removals.DoubtsOf(key) is not [])
+                await (await AskHoldersAsync(cluster, key, isHeard: false)).Deciding;
         }
 
         return await Task.WhenAll(kept.State.Of(key).Select(BringAsync));
@@ -134,7 +141,10 @@ internal sealed class FreezesGrain(
         // This grid may have missed the policy between a payee's removal and their return.
         async Task DropIfCarriedOutAsync(FreezeReport removal)
         {
-            if ((await courier.OfferAsync(removal.Freeze.Read(), holders.All)).CarriedOut > holders.Faulty)
+            if (
+                (await courier.OfferAsync(removal.Freeze.Read(), holders.All)).CarriedOut > holders.Faulty
+                && await courier.CatchUpAsync(key)
+            )
                 await ChangeAsync(state => state with { All = state.All.Remove(removal) });
         }
 

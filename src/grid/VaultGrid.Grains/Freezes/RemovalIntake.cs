@@ -9,48 +9,66 @@ internal sealed class RemovalIntake(FreezeCourier courier, FreezeView view, Time
     // Longer than a removal takes to go to the other sites and back.
     private static readonly TimeSpan EchoesFor = TimeSpan.FromSeconds(15);
 
-    private readonly List<(KeyFreeze Removal, ClusterId Cluster)> _doubted = [];
+    private readonly List<RemovalDoubt> _doubts = [];
     private readonly Dictionary<(Hash256 Key, FreezeMark Mark), long> _passedOn = [];
 
+    // A liar's inventions for many keys must not use up the calls that other sites take at a time.
+    private readonly GrainLock _offeringUnverified = new();
+
     /// <summary>Doubts are not stored: after a start, a recall finds them again.</summary>
-    public IReadOnlyList<(KeyFreeze Removal, ClusterId Cluster)> Doubted => _doubted;
+    public IReadOnlyList<RemovalDoubt> Doubts => _doubts;
 
-    public List<KeyFreeze> DoubtedOf(Hash256 key) => [.. _doubted.Select(doubt => doubt.Removal).Where(removal => removal.Key == key)];
+    public List<RemovalDoubt> DoubtsOf(Hash256 key) => _doubts.FindAll(doubt => doubt.Removal.Key == key);
 
-    /// <summary>Stores the removals that stand, forgets those that don't, and leaves the others in doubt.</summary>
-    /// <param name="inquiry">What this site's holders have answered.</param>
-    /// <param name="unknown">The told or doubted removals that the silo has not stored.</param>
-    /// <param name="store">Stores one.</param>
-    public async Task DecideAsync(RemovalInquiry inquiry, IReadOnlyList<KeyFreeze> unknown, Func<KeyFreeze, Task> store)
+    /// <summary>Replaces an earlier doubt of the same removal, which an older inquiry then can't end.</summary>
+    public RemovalDoubt Doubt(KeyFreeze removal, ClusterId cluster)
     {
-        var areVerified = unknown.Where(inquiry.MayStand).ToLookup(inquiry.IsVerified);
-        List<KeyFreeze> suspected = [.. areVerified[true], .. areVerified[false].Take(FreezeCourier.MaxUnverified)];
-        foreach (var settled in inquiry.DoubtedBefore.Except(suspected))
-            Settle(settled);
-        foreach (var doubted in suspected.Where(removal => !_doubted.Exists(doubt => doubt.Removal == removal)))
-        {
-            _doubted.Add((doubted, inquiry.Cluster));
+        if (_doubts.RemoveAll(earlier => earlier.Removal == removal) == 0)
             view.Outdate();
-        }
+        _doubts.Add(new RemovalDoubt(removal, cluster));
+        return _doubts[^1];
+    }
 
-        await Task.WhenAll(
-            suspected.Where(inquiry.MayBeOffered).Where(removal => !inquiry.IsHeard || MayPassOn(removal)).Select(OfferAsync)
-        );
+    /// <summary>Doubts the suspects before it returns. Then it stores those that stand, and forgets those that holders deny.</summary>
+    public async Task DecideAsync(RemovalInquiry inquiry, Predicate<KeyFreeze> isStored, Func<KeyFreeze, Task> store)
+    {
+        var (verified, unverified) = inquiry.Suspects(isStored);
+        var (sound, unsound) = (ToOffer(verified), ToOffer(unverified));
+        foreach (var refuted in inquiry.Before.Where(_doubts.Contains))
+            ForgetAsync(refuted).Ignore();
+        await Task.WhenAll([
+            .. sound.Select(OfferAsync),
+            unsound is [] ? Task.CompletedTask : _offeringUnverified.TakeAsync(() => Task.WhenAll(unsound.Select(OfferAsync))),
+        ]);
 
-        async Task OfferAsync(KeyFreeze removal)
+        List<RemovalDoubt> ToOffer(List<KeyFreeze> suspects) =>
+            suspects
+                .ConvertAll(removal => Doubt(removal, inquiry.Cluster))
+                .FindAll(doubt => inquiry.MayBeOffered(doubt.Removal) && (!inquiry.IsHeard || MayPassOn(doubt.Removal)));
+
+        async Task<Done> OfferAsync(RemovalDoubt doubt)
         {
-            var (answers, faulty) = (await courier.OfferAsync(removal, inquiry.Holders.All), inquiry.Holders.Faulty);
-            var stands = answers.CarriedOut <= faulty && (answers.Stored > faulty || inquiry.IsProven(removal));
-            if (stands)
-                await store(removal);
-            if (stands || answers.Denied > faulty)
-                Settle(removal);
+            var (answers, faulty) = (await courier.OfferAsync(doubt.Removal, inquiry.Holders.All), inquiry.Holders.Faulty);
+            var isProven = inquiry.TellersOf(doubt.Removal) > faulty && verified.Contains(doubt.Removal);
+            if (answers.CarriedOut <= faulty && (answers.Stored > faulty || isProven))
+            {
+                await store(doubt.Removal);
+                _doubts.RemoveAll(other => other.Removal.Key == doubt.Removal.Key && isStored(other.Removal));
+                view.Outdate();
+            }
+            else if (answers.Denied > faulty)
+                ForgetAsync(doubt).Ignore();
+            return default;
         }
     }
 
-    private void Settle(KeyFreeze removal)
+    // A policy that this silo lacks may have carried the removal out. Wallets have read that one a second after the silo has it.
+    private async Task ForgetAsync(RemovalDoubt doubt)
     {
-        if (_doubted.RemoveAll(doubt => doubt.Removal == removal) > 0)
+        if (!await courier.CatchUpAsync(doubt.Removal.Key))
+            return;
+        await Task.Delay(FreezeView.FreshFor, time, CancellationToken.None);
+        if (_doubts.Remove(doubt))
             view.Outdate();
     }
 
@@ -63,35 +81,10 @@ internal sealed class RemovalIntake(FreezeCourier courier, FreezeView view, Time
     }
 }
 
-/// <summary>One round of asking this site's holders for a key's removals.</summary>
-/// <param name="Cluster">A cluster of the key.</param>
-/// <param name="Holders">The key's holders.</param>
-/// <param name="Policy">The policy that the silo knows. It may be behind theirs.</param>
-/// <param name="Told">The freezes of each holder that has answered.</param>
-/// <param name="DoubtedBefore">What was in doubt when they were asked. Their answers say nothing on later doubts.</param>
-/// <param name="IsHeard">True where another site's call has caused the round.</param>
-internal sealed record RemovalInquiry(
-    ClusterId Cluster,
-    FreezeHolders Holders,
-    KeyPolicy Policy,
-    IReadOnlyList<FreezeSet> Told,
-    IReadOnlyList<KeyFreeze> DoubtedBefore,
-    bool IsHeard
-)
+/// <summary>A removal that may stand. Equal only to itself.</summary>
+internal sealed class RemovalDoubt(KeyFreeze removal, ClusterId cluster)
 {
-    // So many of this site's holders have a removal that stands, whatever the faulty ones say. More than f are never needed.
-    private int TellersNeeded => Math.Clamp(Holders.Local.Length - Holders.Faulty, 1, Holders.Faulty + 1);
+    public KeyFreeze Removal => removal;
 
-    public bool IsVerified(KeyFreeze removal) => FreezeCheck.Under(Policy, removal).Refusal is null;
-
-    /// <summary>A silent holder may have it.</summary>
-    public bool MayStand(KeyFreeze removal) =>
-        !removal.Mark.IsEndedBy(Policy) && TellersOf(removal) + (Holders.Local.Length - Told.Count) >= TellersNeeded;
-
-    /// <summary>Holders store what they are offered, so that takes an honest teller, unless the site has too few holders for one.</summary>
-    public bool MayBeOffered(KeyFreeze removal) => TellersOf(removal) > Holders.Faulty || TellersNeeded <= Holders.Faulty;
-
-    public bool IsProven(KeyFreeze removal) => TellersOf(removal) > Holders.Faulty && IsVerified(removal);
-
-    private int TellersOf(KeyFreeze removal) => Told.Count(freezes => freezes.All.Any(told => told.Mark == removal.Mark));
+    public ClusterId Cluster => cluster;
 }

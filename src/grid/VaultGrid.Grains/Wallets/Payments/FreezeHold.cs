@@ -11,7 +11,8 @@ internal sealed class FreezeHold(FreezeView freezes, AccountPolicyReader terms, 
     private static readonly Refusal InDoubt = new(RefusalCode.GridUnavailable, "too few holders tell now whether its payee is removed");
 
     /// <summary>Stops the payments to removed payees, and has the held ones say why they wait. Answers which are held.</summary>
-    public ValueTask<Predicate<Payment>> ApplyAsync(IReadOnlyList<Payment> signed) => ApplyAsync(signed, unrecalled: null);
+    public ValueTask<Predicate<Payment>> ApplyAsync(IReadOnlyList<Payment> signed) =>
+        ApplyAsync(signed, isLastLook: false, unrecalled: null);
 
     /// <summary>Only stops the payments to removed payees.</summary>
     public async Task StopRemovedAsync(IEnumerable<Payment> payments)
@@ -27,7 +28,7 @@ internal sealed class FreezeHold(FreezeView freezes, AccountPolicyReader terms, 
     {
         var account = state.Account;
         var unrecalled = account.Key is { } key && IsWithNoNode(payment) ? await freezes.RecallAsync(account.Clusters[0], key) : null;
-        var isHeld = await ApplyAsync([payment], unrecalled);
+        var isHeld = await ApplyAsync([payment], isLastLook: true, unrecalled);
         return !isHeld(payment) && (payment.LastSigned()!.Cancels || (await state.GetAsync(payment.Id)).StoppedBy is null);
     }
 
@@ -60,7 +61,7 @@ internal sealed class FreezeHold(FreezeView freezes, AccountPolicyReader terms, 
             ? [PaymentTerms.ClientNameOf(payment.Caller)]
             : [];
 
-    private async ValueTask<Predicate<Payment>> ApplyAsync(IReadOnlyList<Payment> signed, Refusal? unrecalled)
+    private async ValueTask<Predicate<Payment>> ApplyAsync(IReadOnlyList<Payment> signed, bool isLastLook, Refusal? unrecalled)
     {
         if (state.Account.Key is not { } key || !signed.Any(IsWithNoNode))
             return static _ => false;
@@ -69,8 +70,11 @@ internal sealed class FreezeHold(FreezeView freezes, AccountPolicyReader terms, 
         var (inForce, unread) = (default(PaymentTerms), default(Refusal));
         if (signed.Any(MayLosePayee))
             _ = (await terms.RecentAsync()).Is(out inForce, out unread);
-        _ = (await freezes.SurelyOfAsync(key)).Is(out var standing, out var unsure);
-        var (known, doubted) = (FreezeSet.Of([.. standing?.All ?? [], .. inForce?.Freezes.All ?? []]), freezes.DoubtedOf(key));
+        _ = (await freezes.SurelyOfAsync(key, needsRecall: isLastLook)).Is(out var told, out var unsure);
+        var (known, doubted) = (
+            FreezeSet.Of([.. told?.Standing.All ?? [], .. inForce?.Freezes.All ?? []]),
+            told?.Doubted ?? FreezeSet.None
+        );
         if (signed.Where(payment => !ReferenceEquals(Judged(payment), payment)).ToList() is [_, ..] changing)
             await state.ChangeAsync([.. changing.Select(payment => (payment.Id, (Func<Payment, Payment>)Judged))]);
         return payment => WhyHeld(payment) is not null;
@@ -84,8 +88,8 @@ internal sealed class FreezeHold(FreezeView freezes, AccountPolicyReader terms, 
         Refusal? WhyHeld(Payment payment) =>
             IsWithNoNode(payment)
                 ? known.Forbids(ClientsOf(payment))
-                    ?? unsure
                     ?? unrecalled
+                    ?? unsure
                     ?? (RemovedPayeeOf(payment, inForce: null, doubted) is null ? null : InDoubt)
                     ?? (MayLosePayee(payment) && unread?.Code.IsRetriable() is true ? unread : null)
                 : null;
