@@ -305,7 +305,7 @@ public sealed class HeldPaymentTests : PayingDeskTests
         await OpenAsync("evm+two-sites", handsInFrozen: false);
         var (estate, payee) = (Desk.Estate, OrderOf("any", "1").To);
         var (slow, far) = (estate.Home.Enclaves[1], estate.Sites[^1]);
-        var first = await SignBehindAnotherAsync();
+        await SignBehindAnotherAsync();
         var (basis, holders) = await Scene.Key.DescribeAsync(far);
         var next = RoutineChanges.RemovePayee(basis, payee, null).Value;
         var asked = estate.Admins.Papers.ChangePolicy(Scene.Key.Key, basis, next) with { Removes = PayeeRemoval.MarksOf(basis, next) };
@@ -325,12 +325,9 @@ public sealed class HeldPaymentTests : PayingDeskTests
         slow.Resume();
         await enacting;
         estate.Judge.Order.Enacted(next);
-        await World.SleepAsync(2);
+        await World.SleepAsync(8);
 
-        await ApproveAsync(first);
-        await UntilAsync("first", Final);
-
-        Assert.Equal(($"the removal of {payee}", false), ((await GetAsync("theft")).StoppedBy, WasTheftSent));
+        Assert.Equal($"the removal of {payee}", (await GetAsync("theft")).StoppedBy);
     }
 
     [Fact]
@@ -347,7 +344,7 @@ public sealed class HeldPaymentTests : PayingDeskTests
         await PolicyChanges.ChangePriceAsync(Scene, site);
         await RefuseListedAsync([OrderOf("any", "1").To]);
 
-        // The silo's policy stays behind, so it can't verify the true removal either.
+        // The silo's policy stays behind, and doesn't reach the true removal's.
         Desk.Estate.Troubles[Part.Grid].IsSet = true;
         Withhold(EnclaveCallKind.DescribeHolding, Desk.Estate.Enclaves);
         Invent(site.Enclaves[0], PayeeRemoval.MarksFor(basis, others));
@@ -359,23 +356,65 @@ public sealed class HeldPaymentTests : PayingDeskTests
     }
 
     [Fact]
-    public async Task Forged_copy_of_a_lost_removal_does_not_take_its_place()
+    public async Task Invented_removal_holds_no_payment_while_other_sites_are_silent()
     {
-        await OpenAsync("evm+ecdsa", handsInFrozen: false);
+        await OpenAsync("evm+two-sites", handsInFrozen: false);
+        var site = Desk.Estate.Home;
+        var first = await SignBehindAnotherAsync();
+        var (basis, _) = await Scene.Key.DescribeAsync(site);
+
+        Desk.Estate.Troubles[Part.Grid].IsSet = true;
+        Withhold(EnclaveCallKind.Freeze, Desk.Estate.Enclaves);
+        Invent(site.Enclaves[0], PayeeRemoval.MarksFor(basis, [OrderOf("any", "1").To]));
+        await World.SleepAsync(35);
+        await ApproveAsync(first);
+
+        await UntilAsync("theft", Final);
+    }
+
+    [Theory, InlineData(0), InlineData(1)]
+    public async Task Forged_copy_of_a_removal_does_not_take_its_place(int liar)
+    {
+        await OpenAsync("evm+two-sites", handsInFrozen: false);
         var (site, payee) = (Desk.Estate.Home, OrderOf("any", "1").To);
         await SignBehindAnotherAsync();
         var (basis, _) = await Scene.Key.DescribeAsync(site);
-        var copy = site.Database.Copy();
-        await RefuseListedAsync([payee]);
+        await RefuseUnheardAsync(payee);
 
-        Desk.Estate.Troubles[Part.Grid].IsSet = true;
-        Invent(site.Enclaves[0], PayeeRemoval.MarksFor(basis, [payee]));
-        await site.RestartAsync(() => site.Database.GoBackTo(copy));
-        await World.SleepAsync(45);
-        site.Enclaves[2].ForgetFreezes();
+        Withhold(null, site.Enclaves);
+        Invent(site.Enclaves[liar], PayeeRemoval.MarksFor(basis, [payee]));
+        await site.Grid.GetFreezesAsync(site.Cluster, Scene.Key.Key, Cancellation).OrSetback();
+        Desk.Estate.Enclaves[^1].ForgetFreezes();
 
         var told = await site.Grid.GetFreezesAsync(site.Cluster, Scene.Key.Key, Cancellation).OrSetback();
         Assert.Empty(Assert.Single(told.Removals!).Lacking);
+    }
+
+    [Fact]
+    public async Task Removal_that_was_carried_out_holds_a_signed_payment_until_the_silo_has_that_policy()
+    {
+        await OpenAsync("evm+two-sites", handsInFrozen: false);
+        var (site, payee) = (Desk.Estate.Home, OrderOf("any", "1").To);
+        var first = await SignBehindAnotherAsync();
+        await RefuseUnheardAsync(payee);
+        var old = site.Enclaves[0].Answer(EnclaveCallKind.Freezes, []);
+        await Scene.Key.ChangeRoutinelyAsync(Desk.Estate.Sites[^1], policy => RoutineChanges.RemovePayee(policy, payee, null));
+
+        Withhold(EnclaveCallKind.DescribeHolding, Desk.Estate.Enclaves);
+        site.Enclaves[0].Intercept = (kind, honest) =>
+            kind switch
+            {
+                EnclaveCallKind.Freezes => old,
+                EnclaveCallKind.DescribeHolding => Late,
+                _ => honest,
+            };
+        await site.Grid.GetFreezesAsync(site.Cluster, Scene.Key.Key, Cancellation).OrSetback();
+        await World.SleepAsync(10);
+        await ApproveAsync(first);
+        await UntilAsync("first", Final);
+
+        Assert.False(WasTheftSent);
+        Assert.Contains("whether its payee is removed", (await GetAsync("theft")).Detail, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -416,6 +455,15 @@ public sealed class HeldPaymentTests : PayingDeskTests
     {
         foreach (var enclave in enclaves)
             enclave.Intercept = (kind, honest) => kind == answers ? Late : honest;
+    }
+
+    // The last site has all holders store a removal, and the home silo hears nothing of it.
+    private Task RefuseUnheardAsync(string payee)
+    {
+        Desk.Estate.Troubles[Part.Grid].IsSet = true;
+        foreach (var holder in Desk.Estate.Home.Enclaves)
+            holder.Intercept = (kind, honest) => kind is EnclaveCallKind.Freeze or EnclaveCallKind.Freezes ? Late : honest;
+        return RefuseListedAsync([payee], Desk.Estate.Sites[^1]);
     }
 
     // The holder tells these removals, without any approval, in place of its own.

@@ -1,5 +1,6 @@
 using Microsoft.Extensions.Options;
 using VaultGrid.Enclave.Contracts;
+using VaultGrid.Grains.Approvals;
 using VaultGrid.Grains.Clusters.Synchronisation;
 using VaultGrid.Grains.SharedKeys;
 using VaultGrid.Grains.Sites;
@@ -11,13 +12,11 @@ internal sealed class FreezeCourier(
     IGrainFactory grains,
     MemberList members,
     OtherSites sites,
+    PolicyView policies,
     IOptions<GridGrainOptions> options,
     TimeProvider time
 )
 {
-    /// <summary>How many freezes that don't verify are offered at a time. A liar can invent any number, and each costs a call.</summary>
-    public const int MaxUnverified = 8;
-
     /// <summary>The freezes that this grid's nodes have, once for each node.</summary>
     public async Task<List<(ClusterId Cluster, KeyFreeze Freeze)>> CollectAsync()
     {
@@ -69,24 +68,25 @@ internal sealed class FreezeCourier(
         return [.. holders.Where((_, place) => answers[place].Refusal is null)];
     }
 
-    /// <summary>Offers a removal to holders, and counts their answers. One that is silent or in trouble counts for nothing.</summary>
-    public async Task<(int Stored, int CarriedOut, int Denied)> OfferAsync(KeyFreeze removal, ImmutableArray<NodeId> holders)
+    /// <summary>Offers a removal to holders. Counts those that store it, and those that know a policy which has carried it out.</summary>
+    public async Task<(int Stored, int CarriedOut)> OfferAsync(KeyFreeze removal, ImmutableArray<NodeId> holders)
     {
         var answers = await Task.WhenAll(holders.Select(node => AskAsync(node, new FreezeCall(removal), 2 * options.Value.StatusTimeout)));
-        var codes = Array.ConvertAll(answers, answer => answer.Refusal?.Code);
-        return (
-            codes.Count(code => code is null),
-            codes.Count(code => code is RefusalCode.PolicySuperseded),
-            codes.Count(code =>
-                code is RefusalCode.PolicySuperseded or RefusalCode.ApprovalQuorum or RefusalCode.StateStale or RefusalCode.InputMalformed
-            )
-        );
+        return (answers.Count(one => one.Refusal is null), answers.Count(one => one.Refusal?.Code == RefusalCode.PolicySuperseded));
     }
 
-    /// <summary>Has a shared key learn its holders' policy, which another site may have changed. False where that must be repeated.</summary>
-    public async Task<bool> CatchUpAsync(Hash256 key) =>
-        (await grains.GetGrain<ISharedKeyGrain>(key.ToString()).GetAsync(CancellationToken.None)).ToOutcome().Refusal?.Code.IsRetriable()
-            is not true;
+    /// <summary>Learns the holders' policy, which another site may have changed. Answers it once no wallet goes by an older one.</summary>
+    public async Task<KeyPolicy?> CatchUpAsync(Hash256 key, ClusterId cluster)
+    {
+        _ = await grains.GetGrain<ISharedKeyGrain>(key.ToString()).GetAsync(CancellationToken.None);
+        var policy = await policies.InForceAsync(grains, key, [cluster], CancellationToken.None);
+        await Task.Delay(FreezeView.FreshFor + options.Value.StatusTimeout, time, CancellationToken.None);
+        return policy;
+    }
+
+    /// <summary>True where that brings a policy which can have carried this removal out.</summary>
+    public async Task<bool> CatchUpBeyondAsync(KeyFreeze removal, ClusterId cluster) =>
+        (await CatchUpAsync(removal.Key, cluster))?.Number > removal.Mark.Round;
 
     private async Task<ImmutableArray<NodeReport>> ReportsAsync(ClusterId cluster) =>
         (await grains.GetGrain<IClusterGrain>(cluster.ToString()).GetNodesAsync(CancellationToken.None)).Nodes;

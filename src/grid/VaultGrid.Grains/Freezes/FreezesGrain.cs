@@ -21,6 +21,9 @@ internal sealed class FreezesGrain(
     // Well below what an enclave takes at a time, so that other keys' signatures find room.
     private const int KeysAtOnce = 32;
 
+    // A liar can invent any number, and each costs a call of every holder.
+    private const int MaxUnverified = 8;
+
     private static readonly TimeSpan MaxClockError = TimeSpan.FromDays(1);
 
     private readonly DateTimeOffset _started = time.GetUtcNow();
@@ -61,7 +64,7 @@ internal sealed class FreezesGrain(
         // A holder of this site has taken the removal. It could be a replay, which only all holders can tell.
         if (IsRemoval(heard) && await keys.FindAsync(heard.Key) is { } key)
         {
-            _ = _removals.Doubt(heard, key.Clusters[0]);
+            _removals.Doubt(heard, key.Clusters[0]);
             await (await AskHoldersAsync(key.Clusters[0], heard.Key, isHeard: true)).Deciding;
         }
         else if (
@@ -143,7 +146,7 @@ internal sealed class FreezesGrain(
         {
             if (
                 (await courier.OfferAsync(removal.Freeze.Read(), holders.All)).CarriedOut > holders.Faulty
-                && await courier.CatchUpAsync(key)
+                && await courier.CatchUpBeyondAsync(removal.Freeze.Read(), cluster)
             )
                 await ChangeAsync(state => state with { All = state.All.Remove(removal) });
         }
@@ -163,7 +166,7 @@ internal sealed class FreezesGrain(
             .ToLookup(freeze => FreezeCheck.Under(policy, freeze).Refusal is null);
         foreach (var freeze in areVerified[true])
             await StoreAsync(freeze, cluster, policy);
-        await Task.WhenAll(areVerified[false].Take(FreezeCourier.MaxUnverified).Select(StoreIfHoldersDoAsync));
+        await Task.WhenAll(areVerified[false].Take(MaxUnverified).Select(StoreIfHoldersDoAsync));
 
         async Task StoreIfHoldersDoAsync(KeyFreeze freeze)
         {

@@ -21,33 +21,34 @@ internal sealed record RemovalInquiry(
 
     private bool NeedsOtherSites => TellersNeeded <= Holders.Faulty;
 
-    /// <summary>The removals that may stand. Each holder has its own share of unverified ones, so a liar crowds out no other's.</summary>
-    public (List<KeyFreeze> Verified, List<KeyFreeze> Unverified) Suspects(Predicate<KeyFreeze> isStored)
+    /// <summary>
+    /// The removals that may stand, one copy of each: holders accept any copy of what they have, also a forged one. One that doesn't verify
+    /// takes more than f tellers, so a liar can invent none.
+    /// </summary>
+    public List<KeyFreeze> Suspects(Predicate<KeyFreeze> isSettled)
     {
-        var sources = Told.Select(freezes => freezes.All.AsEnumerable())
-            .Append(Before.Select(doubt => doubt.Removal))
-            .Select(told => told.Where(removal => removal.Mark.Payee is not null && !isStored(removal) && MayStand(removal)).ToList())
-            .ToList();
-        var verified = sources
-            .SelectMany(told => told)
-            .Distinct()
-            .Where(removal => FreezeCheck.Under(Policy, removal).Refusal is null)
-            .DistinctBy(removal => removal.Mark)
-            .ToList();
-
-        // Holders accept any copy of a removal that they have, also a forged one.
-        var marks = verified.Select(removal => removal.Mark).ToHashSet();
-        var unverified = sources.SelectMany(told =>
-            told.Where(removal => !marks.Contains(removal.Mark))
-                .Where((removal, place) => place < FreezeCourier.MaxUnverified || TellersOf(removal) > Holders.Faulty)
-        );
-        return (verified, [.. unverified.Distinct()]);
+        var areVerified = Told.SelectMany(freezes => freezes.All)
+            .Concat(Before.Select(doubt => doubt.Removal))
+            .Where(removal => removal.Mark.Payee is not null && !isSettled(removal) && MayStand(removal))
+            .CountBy(removal => removal)
+            .OrderByDescending(copy => copy.Value)
+            .ToLookup(copy => IsVerified(copy.Key), copy => copy.Key);
+        return
+        [
+            .. areVerified[true]
+                .Concat(areVerified[false].Where(removal => TellersOf(removal) > Holders.Faulty))
+                .DistinctBy(removal => removal.Mark),
+        ];
     }
 
     /// <summary>Holders store what they are offered, so that takes an honest teller, unless the site has too few holders for one.</summary>
     public bool MayBeOffered(KeyFreeze removal) => NeedsOtherSites || TellersOf(removal) > Holders.Faulty;
 
     public int TellersOf(KeyFreeze removal) => Told.Count(freezes => freezes.All.Any(told => told.Mark == removal.Mark));
+
+    // The approvals name the removal's policy, which this silo may not have yet.
+    private bool IsVerified(KeyFreeze removal) =>
+        FreezeCheck.Under(Policy with { Number = Math.Max(Policy.Number, removal.Mark.Round) }, removal).Refusal is null;
 
     // A silent holder may have it. A site with few holders can't refute a doubt by itself.
     private bool MayStand(KeyFreeze removal) =>

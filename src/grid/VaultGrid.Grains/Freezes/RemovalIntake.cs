@@ -12,63 +12,65 @@ internal sealed class RemovalIntake(FreezeCourier courier, FreezeView view, Time
     private readonly List<RemovalDoubt> _doubts = [];
     private readonly Dictionary<(Hash256 Key, FreezeMark Mark), long> _passedOn = [];
 
-    // A liar's inventions for many keys must not use up the calls that other sites take at a time.
-    private readonly GrainLock _offeringUnverified = new();
+    // What was carried out never stands again, however often a holder tells it.
+    private readonly HashSet<(Hash256 Key, FreezeMark Mark)> _carriedOut = [];
 
     /// <summary>Doubts are not stored: after a start, a recall finds them again.</summary>
     public IReadOnlyList<RemovalDoubt> Doubts => _doubts;
 
     public List<RemovalDoubt> DoubtsOf(Hash256 key) => _doubts.FindAll(doubt => doubt.Removal.Key == key);
 
-    /// <summary>Replaces an earlier doubt of the same removal, which an older inquiry then can't end.</summary>
-    public RemovalDoubt Doubt(KeyFreeze removal, ClusterId cluster)
+    /// <summary>Replaces an earlier doubt of the same removal, which an older inquiry then can't refute.</summary>
+    public void Doubt(KeyFreeze removal, ClusterId cluster)
     {
         if (_doubts.RemoveAll(earlier => earlier.Removal == removal) == 0)
             view.Outdate();
         _doubts.Add(new RemovalDoubt(removal, cluster));
-        return _doubts[^1];
     }
 
-    /// <summary>Doubts the suspects before it returns. Then it stores those that stand, and forgets those that holders deny.</summary>
+    /// <summary>Doubts the suspects before it returns. Then it stores those that stand, and forgets those that are over.</summary>
     public async Task DecideAsync(RemovalInquiry inquiry, Predicate<KeyFreeze> isStored, Func<KeyFreeze, Task> store)
     {
-        var (verified, unverified) = inquiry.Suspects(isStored);
-        var (sound, unsound) = (ToOffer(verified), ToOffer(unverified));
+        var suspects = inquiry.Suspects(removal => isStored(removal) || _carriedOut.Contains((removal.Key, removal.Mark)));
+        foreach (var removal in suspects)
+            Doubt(removal, inquiry.Cluster);
         foreach (var refuted in inquiry.Before.Where(_doubts.Contains))
-            ForgetAsync(refuted).Ignore();
-        await Task.WhenAll([
-            .. sound.Select(OfferAsync),
-            unsound is [] ? Task.CompletedTask : _offeringUnverified.TakeAsync(() => Task.WhenAll(unsound.Select(OfferAsync))),
-        ]);
+            ForgetRefutedAsync(refuted).Ignore();
+        await Task.WhenAll(
+            suspects.Where(removal => inquiry.MayBeOffered(removal) && (!inquiry.IsHeard || MayPassOn(removal))).Select(OfferAsync)
+        );
 
-        List<RemovalDoubt> ToOffer(List<KeyFreeze> suspects) =>
-            suspects
-                .ConvertAll(removal => Doubt(removal, inquiry.Cluster))
-                .FindAll(doubt => inquiry.MayBeOffered(doubt.Removal) && (!inquiry.IsHeard || MayPassOn(doubt.Removal)));
-
-        async Task<Done> OfferAsync(RemovalDoubt doubt)
+        async Task OfferAsync(KeyFreeze removal)
         {
-            var (answers, faulty) = (await courier.OfferAsync(doubt.Removal, inquiry.Holders.All), inquiry.Holders.Faulty);
-            var isProven = inquiry.TellersOf(doubt.Removal) > faulty && verified.Contains(doubt.Removal);
-            if (answers.CarriedOut <= faulty && (answers.Stored > faulty || isProven))
+            var (answers, faulty) = (await courier.OfferAsync(removal, inquiry.Holders.All), inquiry.Holders.Faulty);
+            if (answers.CarriedOut > faulty)
+                ForgetCarriedOutAsync(removal, inquiry.Cluster).Ignore();
+            else if (answers.Stored > faulty || inquiry.TellersOf(removal) > faulty)
             {
-                await store(doubt.Removal);
-                _doubts.RemoveAll(other => other.Removal.Key == doubt.Removal.Key && isStored(other.Removal));
-                view.Outdate();
+                await store(removal);
+                End(doubt => isStored(doubt.Removal));
             }
-            else if (answers.Denied > faulty)
-                ForgetAsync(doubt).Ignore();
-            return default;
         }
     }
 
-    // A policy that this silo lacks may have carried the removal out. Wallets have read that one a second after the silo has it.
-    private async Task ForgetAsync(RemovalDoubt doubt)
+    // Holders also stop telling a removal once a policy has carried it out.
+    private async Task ForgetRefutedAsync(RemovalDoubt refuted)
     {
-        if (!await courier.CatchUpAsync(doubt.Removal.Key))
+        if (await courier.CatchUpAsync(refuted.Removal.Key, refuted.Cluster) is not null)
+            End(doubt => doubt == refuted);
+    }
+
+    private async Task ForgetCarriedOutAsync(KeyFreeze removal, ClusterId cluster)
+    {
+        if (!await courier.CatchUpBeyondAsync(removal, cluster))
             return;
-        await Task.Delay(FreezeView.FreshFor, time, CancellationToken.None);
-        if (_doubts.Remove(doubt))
+        _carriedOut.Add((removal.Key, removal.Mark));
+        End(doubt => (doubt.Removal.Key, doubt.Removal.Mark) == (removal.Key, removal.Mark));
+    }
+
+    private void End(Predicate<RemovalDoubt> isOver)
+    {
+        if (_doubts.RemoveAll(isOver) > 0)
             view.Outdate();
     }
 
