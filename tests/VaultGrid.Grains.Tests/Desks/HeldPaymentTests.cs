@@ -383,11 +383,9 @@ public sealed class HeldPaymentTests : PayingDeskTests
 
         Withhold(null, site.Enclaves);
         Invent(site.Enclaves[liar], PayeeRemoval.MarksFor(basis, [payee]));
-        await site.Grid.GetFreezesAsync(site.Cluster, Scene.Key.Key, Cancellation).OrSetback();
-        Desk.Estate.Enclaves[^1].ForgetFreezes();
 
         var told = await site.Grid.GetFreezesAsync(site.Cluster, Scene.Key.Key, Cancellation).OrSetback();
-        Assert.Empty(Assert.Single(told.Removals!).Lacking);
+        Assert.NotEmpty(Assert.Single(told.Removals!).ToFreeze()!.Approvals);
     }
 
     [Fact]
@@ -397,6 +395,10 @@ public sealed class HeldPaymentTests : PayingDeskTests
         var (site, payee) = (Desk.Estate.Home, OrderOf("any", "1").To);
         var first = await SignBehindAnotherAsync();
         await RefuseUnheardAsync(payee);
+
+        // The home silo learns the removal's own policy, which still lists the payee.
+        await Scene.Key.DescribeAsync(site);
+        Withhold(EnclaveCallKind.Freeze, [site.Enclaves[0]]);
         var old = site.Enclaves[0].Answer(EnclaveCallKind.Freezes, []);
         await Scene.Key.ChangeRoutinelyAsync(Desk.Estate.Sites[^1], policy => RoutineChanges.RemovePayee(policy, payee, null));
 

@@ -68,11 +68,14 @@ internal sealed class FreezeCourier(
         return [.. holders.Where((_, place) => answers[place].Refusal is null)];
     }
 
-    /// <summary>Offers a removal to holders. Counts those that store it, and those that know a policy which has carried it out.</summary>
-    public async Task<(int Stored, int CarriedOut)> OfferAsync(KeyFreeze removal, ImmutableArray<NodeId> holders)
+    /// <summary>Offers a removal to holders. Counts those that store it, and names those that know a policy which has carried it out.</summary>
+    public async Task<(int Stored, List<NodeId> CarriedOut)> OfferAsync(KeyFreeze removal, ImmutableArray<NodeId> holders)
     {
         var answers = await Task.WhenAll(holders.Select(node => AskAsync(node, new FreezeCall(removal), 2 * options.Value.StatusTimeout)));
-        return (answers.Count(one => one.Refusal is null), answers.Count(one => one.Refusal?.Code == RefusalCode.PolicySuperseded));
+        return (
+            answers.Count(one => one.Refusal is null),
+            [.. holders.Where((_, place) => answers[place].Refusal?.Code == RefusalCode.PolicySuperseded)]
+        );
     }
 
     /// <summary>Learns the holders' policy, which another site may have changed. Answers it once no wallet goes by an older one.</summary>
@@ -84,9 +87,29 @@ internal sealed class FreezeCourier(
         return policy;
     }
 
-    /// <summary>True where that brings a policy which can have carried this removal out.</summary>
-    public async Task<bool> CatchUpBeyondAsync(KeyFreeze removal, ClusterId cluster) =>
-        (await CatchUpAsync(removal.Key, cluster))?.Number > removal.Mark.Round;
+    /// <summary>True where that brings the policy which has carried this removal out, or a later one.</summary>
+    /// <param name="removal">The removal.</param>
+    /// <param name="cluster">A cluster of its key.</param>
+    /// <param name="carriedOut">The holders that call it carried out.</param>
+    /// <param name="faulty">How many holders may lie.</param>
+    public async Task<bool> CatchUpBeyondAsync(KeyFreeze removal, ClusterId cluster, List<NodeId> carriedOut, int faulty)
+    {
+        if (await CatchUpAsync(removal.Key, cluster) is not { } policy)
+            return false;
+
+        // Where no holder lies, the policy that one has told is the newest.
+        if (removal.Mark.IsEndedBy(policy) || (faulty == 0 && policy.Number > removal.Mark.Round))
+            return true;
+
+        // The payee is listed: again, if an honest one of those holders has no later policy, or else still.
+        var asked = await Task.WhenAll(
+            carriedOut.Select(node => AskAsync(node, new DescribeHoldingCall(removal.Key), options.Value.StatusTimeout))
+        );
+        return asked.Count(answer =>
+                answer.Then(signed => HoldingStatement.Parse(signed.Statement.Span)).Is(out var said, out _)
+                && said.PolicyNumber <= policy.Number
+            ) > faulty;
+    }
 
     private async Task<ImmutableArray<NodeReport>> ReportsAsync(ClusterId cluster) =>
         (await grains.GetGrain<IClusterGrain>(cluster.ToString()).GetNodesAsync(CancellationToken.None)).Nodes;

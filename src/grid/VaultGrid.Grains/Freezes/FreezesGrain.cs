@@ -142,13 +142,12 @@ internal sealed class FreezesGrain(
         return await Task.WhenAll(kept.State.Of(key).Select(BringAsync));
 
         // This grid may have missed the policy between a payee's removal and their return.
-        async Task DropIfCarriedOutAsync(FreezeReport removal)
+        async Task DropIfCarriedOutAsync(FreezeReport report)
         {
-            if (
-                (await courier.OfferAsync(removal.Freeze.Read(), holders.All)).CarriedOut > holders.Faulty
-                && await courier.CatchUpBeyondAsync(removal.Freeze.Read(), cluster)
-            )
-                await ChangeAsync(state => state with { All = state.All.Remove(removal) });
+            var removal = report.Freeze.Read();
+            var (_, carriedOut) = await courier.OfferAsync(removal, holders.All);
+            if (carriedOut.Count > holders.Faulty && await courier.CatchUpBeyondAsync(removal, cluster, carriedOut, holders.Faulty))
+                await ChangeAsync(state => state with { All = state.All.Remove(report) });
         }
 
         async Task<FreezeReport> BringAsync(FreezeReport report)

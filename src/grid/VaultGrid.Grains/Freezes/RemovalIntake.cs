@@ -43,8 +43,8 @@ internal sealed class RemovalIntake(FreezeCourier courier, FreezeView view, Time
         async Task OfferAsync(KeyFreeze removal)
         {
             var (answers, faulty) = (await courier.OfferAsync(removal, inquiry.Holders.All), inquiry.Holders.Faulty);
-            if (answers.CarriedOut > faulty)
-                ForgetCarriedOutAsync(removal, inquiry.Cluster).Ignore();
+            if (answers.CarriedOut.Count > faulty)
+                ForgetCarriedOutAsync(removal, inquiry, answers.CarriedOut).Ignore();
             else if (answers.Stored > faulty || inquiry.TellersOf(removal) > faulty)
             {
                 await store(removal);
@@ -60,9 +60,9 @@ internal sealed class RemovalIntake(FreezeCourier courier, FreezeView view, Time
             End(doubt => doubt == refuted);
     }
 
-    private async Task ForgetCarriedOutAsync(KeyFreeze removal, ClusterId cluster)
+    private async Task ForgetCarriedOutAsync(KeyFreeze removal, RemovalInquiry inquiry, List<NodeId> carriedOut)
     {
-        if (!await courier.CatchUpBeyondAsync(removal, cluster))
+        if (!await courier.CatchUpBeyondAsync(removal, inquiry.Cluster, carriedOut, inquiry.Holders.Faulty))
             return;
         _carriedOut.Add((removal.Key, removal.Mark));
         End(doubt => (doubt.Removal.Key, doubt.Removal.Mark) == (removal.Key, removal.Mark));
