@@ -420,6 +420,35 @@ public sealed class HeldPaymentTests : PayingDeskTests
     }
 
     [Fact]
+    public async Task Doubt_that_this_sites_holders_refute_lasts_until_they_state_their_policy()
+    {
+        await OpenAsync("evm+ecdsa", handsInFrozen: false);
+        var (site, payee) = (Desk.Estate.Home, OrderOf("any", "1").To);
+        var first = await SignBehindAnotherAsync(whenListed: async () =>
+        {
+            await RefuseListedAsync([payee]);
+            await World.SleepAsync(5);
+            var old = site.Enclaves[0].Answer(EnclaveCallKind.Freezes, []);
+            await Scene.Key.ChangeRoutinelyAsync(site, policy => RoutineChanges.RemovePayee(policy, payee, null));
+            await Scene.Key.ChangeRoutinelyAsync(site, policy => RoutineChanges.AddPayee(policy, payee, null, null));
+            site.Enclaves[0].Intercept = (kind, honest) => kind == EnclaveCallKind.Freezes ? old : honest;
+        });
+        Desk.Estate.Troubles[Part.Grid].IsSet = true;
+        Withhold(EnclaveCallKind.Freezes, [site.Enclaves[1]]);
+        await site.Grid.GetFreezesAsync(site.Cluster, Scene.Key.Key, Cancellation).OrSetback();
+
+        Withhold(EnclaveCallKind.DescribeHolding, site.Enclaves);
+        await site.Grid.GetFreezesAsync(site.Cluster, Scene.Key.Key, Cancellation).OrSetback();
+        await World.SleepAsync(10);
+        await ApproveAsync(first);
+        await UntilAsync("first", Final);
+
+        Assert.Contains("whether its payee is removed", (await GetAsync("theft")).Detail, StringComparison.Ordinal);
+        Withhold(null, site.Enclaves);
+        Assert.Null((await UntilAsync("theft", Final)).StoppedBy);
+    }
+
+    [Fact]
     public async Task Removal_that_another_site_brings_is_learned_though_the_holder_here_tells_nothing()
     {
         await OpenAsync("evm+four-sites", handsInFrozen: false);

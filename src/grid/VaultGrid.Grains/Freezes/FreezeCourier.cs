@@ -78,38 +78,33 @@ internal sealed class FreezeCourier(
         );
     }
 
-    /// <summary>Learns the holders' policy, which another site may have changed. Answers it once no wallet goes by an older one.</summary>
-    public async Task<KeyPolicy?> CatchUpAsync(Hash256 key, ClusterId cluster)
-    {
-        _ = await grains.GetGrain<ISharedKeyGrain>(key.ToString()).GetAsync(CancellationToken.None);
-        var policy = await policies.InForceAsync(grains, key, [cluster], CancellationToken.None);
-        await Task.Delay(FreezeView.FreshFor + options.Value.StatusTimeout, time, CancellationToken.None);
-        return policy;
-    }
-
-    /// <summary>True where that brings the policy which has carried this removal out, or a later one.</summary>
-    /// <param name="removal">The removal.</param>
+    /// <summary>Learns the holders' policy, which another site may have changed. Answers it only if that explains what some have said.</summary>
+    /// <param name="removal">A removal that the silo would forget.</param>
     /// <param name="cluster">A cluster of its key.</param>
-    /// <param name="carriedOut">The holders that call it carried out.</param>
+    /// <param name="deniers">The holders that call it carried out, or don't tell it.</param>
     /// <param name="faulty">How many holders may lie.</param>
-    public async Task<bool> CatchUpBeyondAsync(KeyFreeze removal, ClusterId cluster, List<NodeId> carriedOut, int faulty)
+    public async Task<KeyPolicy?> CatchUpAsync(KeyFreeze removal, ClusterId cluster, IEnumerable<NodeId> deniers, int faulty)
     {
-        if (await CatchUpAsync(removal.Key, cluster) is not { } policy)
-            return false;
+        var shared = await grains.GetGrain<ISharedKeyGrain>(removal.Key.ToString()).GetAsync(CancellationToken.None);
+        var policy = await policies.InForceAsync(grains, removal.Key, [cluster], CancellationToken.None);
 
-        // Where no holder lies, the policy that one has told is the newest.
-        if (removal.Mark.IsEndedBy(policy) || (faulty == 0 && policy.Number > removal.Mark.Round))
-            return true;
+        // Only this grid changes a key that isn't shared.
+        if (policy is null || removal.Mark.IsEndedBy(policy) || shared.ToOutcome().Refusal?.Code == RefusalCode.KeyUnknown)
+            return policy;
 
-        // The payee is listed: again, if an honest one of those holders has no later policy, or else still.
+        // The payee is listed. That is news only if an honest one of those holders has no later policy.
         var asked = await Task.WhenAll(
-            carriedOut.Select(node => AskAsync(node, new DescribeHoldingCall(removal.Key), options.Value.StatusTimeout))
+            deniers.Select(node => AskAsync(node, new DescribeHoldingCall(removal.Key), options.Value.StatusTimeout))
         );
-        return asked.Count(answer =>
-                answer.Then(signed => HoldingStatement.Parse(signed.Statement.Span)).Is(out var said, out _)
-                && said.PolicyNumber <= policy.Number
-            ) > faulty;
+        return asked.Count(HasNoLaterPolicy) > faulty ? policy : null;
+
+        bool HasNoLaterPolicy(Outcome<SignedStatement> answer) =>
+            answer.Then(signed => HoldingStatement.Parse(signed.Statement.Span)).Is(out var said, out _)
+            && said.PolicyNumber <= policy.Number;
     }
+
+    /// <summary>Waits until no wallet goes by a policy that the silo has replaced.</summary>
+    public Task AwaitWalletsAsync() => Task.Delay(FreezeView.FreshFor + options.Value.StatusTimeout, time, CancellationToken.None);
 
     private async Task<ImmutableArray<NodeReport>> ReportsAsync(ClusterId cluster) =>
         (await grains.GetGrain<IClusterGrain>(cluster.ToString()).GetNodesAsync(CancellationToken.None)).Nodes;

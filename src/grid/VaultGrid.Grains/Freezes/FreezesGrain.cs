@@ -146,7 +146,10 @@ internal sealed class FreezesGrain(
         {
             var removal = report.Freeze.Read();
             var (_, carriedOut) = await courier.OfferAsync(removal, holders.All);
-            if (carriedOut.Count > holders.Faulty && await courier.CatchUpBeyondAsync(removal, cluster, carriedOut, holders.Faulty))
+            if (
+                carriedOut.Count > holders.Faulty
+                && (await courier.CatchUpAsync(removal, cluster, carriedOut, holders.Faulty))?.Number > removal.Mark.Round
+            )
                 await ChangeAsync(state => state with { All = state.All.Remove(report) });
         }
 

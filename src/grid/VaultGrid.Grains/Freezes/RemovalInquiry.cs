@@ -16,6 +16,9 @@ internal sealed record RemovalInquiry(
     bool IsHeard
 )
 {
+    /// <summary>The holders among which more than f can refute a removal.</summary>
+    public ImmutableArray<NodeId> Witnesses => NeedsOtherSites ? Holders.All : Holders.Local;
+
     // So many of this site's holders tell a removal that stands, whatever the faulty ones say. More than f are never needed.
     private int TellersNeeded => Math.Clamp(Holders.Local.Length - Holders.Faulty, 1, Holders.Faulty + 1);
 

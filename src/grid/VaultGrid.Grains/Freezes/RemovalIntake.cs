@@ -35,7 +35,7 @@ internal sealed class RemovalIntake(FreezeCourier courier, FreezeView view, Time
         foreach (var removal in suspects)
             Doubt(removal, inquiry.Cluster);
         foreach (var refuted in inquiry.Before.Where(_doubts.Contains))
-            ForgetRefutedAsync(refuted).Ignore();
+            ForgetRefutedAsync(refuted, inquiry).Ignore();
         await Task.WhenAll(
             suspects.Where(removal => inquiry.MayBeOffered(removal) && (!inquiry.IsHeard || MayPassOn(removal))).Select(OfferAsync)
         );
@@ -53,17 +53,22 @@ internal sealed class RemovalIntake(FreezeCourier courier, FreezeView view, Time
         }
     }
 
-    // Holders also stop telling a removal once a policy has carried it out.
-    private async Task ForgetRefutedAsync(RemovalDoubt refuted)
+    // Holders also stop telling a removal once a policy has carried it out. A new policy that lists its payee takes another inquiry.
+    private async Task ForgetRefutedAsync(RemovalDoubt refuted, RemovalInquiry inquiry)
     {
-        if (await courier.CatchUpAsync(refuted.Removal.Key, refuted.Cluster) is not null)
-            End(doubt => doubt == refuted);
+        var policy = await courier.CatchUpAsync(refuted.Removal, inquiry.Cluster, inquiry.Witnesses, inquiry.Holders.Faulty);
+        if (policy is null || (policy.Number != inquiry.Policy.Number && !refuted.Removal.Mark.IsEndedBy(policy)))
+            return;
+        await courier.AwaitWalletsAsync();
+        End(doubt => doubt == refuted);
     }
 
     private async Task ForgetCarriedOutAsync(KeyFreeze removal, RemovalInquiry inquiry, List<NodeId> carriedOut)
     {
-        if (!await courier.CatchUpBeyondAsync(removal, inquiry.Cluster, carriedOut, inquiry.Holders.Faulty))
+        var policy = await courier.CatchUpAsync(removal, inquiry.Cluster, carriedOut, inquiry.Holders.Faulty);
+        if (policy is null || policy.Number <= removal.Mark.Round)
             return;
+        await courier.AwaitWalletsAsync();
         _carriedOut.Add((removal.Key, removal.Mark));
         End(doubt => (doubt.Removal.Key, doubt.Removal.Mark) == (removal.Key, removal.Mark));
     }
