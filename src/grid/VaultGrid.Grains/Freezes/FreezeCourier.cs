@@ -68,7 +68,7 @@ internal sealed class FreezeCourier(
         return [.. holders.Where((_, place) => answers[place].Refusal is null)];
     }
 
-    /// <summary>Offers a removal to holders. Counts those that store it, and names those that know a policy which has carried it out.</summary>
+    /// <summary>Offers a removal to holders. Counts those that store it, and names those that call it carried out.</summary>
     public async Task<(int Stored, List<NodeId> CarriedOut)> OfferAsync(KeyFreeze removal, ImmutableArray<NodeId> holders)
     {
         var answers = await Task.WhenAll(holders.Select(node => AskAsync(node, new FreezeCall(removal), 2 * options.Value.StatusTimeout)));
@@ -78,7 +78,7 @@ internal sealed class FreezeCourier(
         );
     }
 
-    /// <summary>Learns the holders' policy, which another site may have changed. Answers it only if that explains what some have said.</summary>
+    /// <summary>Learns the holders' policy, which another site may have changed. Null unless it explains the deniers' answers.</summary>
     /// <param name="removal">A removal that the silo would forget.</param>
     /// <param name="cluster">A cluster of its key.</param>
     /// <param name="deniers">The holders that call it carried out, or don't tell it.</param>
@@ -126,6 +126,6 @@ internal sealed class FreezeCourier(
 /// <param name="Faulty">How many may lie.</param>
 internal sealed record FreezeHolders(ImmutableArray<NodeId> All, ImmutableArray<NodeId> Local, int Faulty)
 {
-    /// <summary>True where so many answers from this site include an honest one. A site with few holders goes on without, as its key does.</summary>
+    /// <summary>True where so many answers from this site include an honest one. A site with few holders goes on without.</summary>
     public bool AreEnough(int answers) => answers >= Math.Min(Faulty + 1, Local.Length - Faulty);
 }

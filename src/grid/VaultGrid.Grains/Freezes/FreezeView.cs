@@ -63,9 +63,9 @@ internal sealed class FreezeView(
         return isFree ? FreezeSet.None : await StandingAsync(key);
     }
 
-    /// <summary>A key's freezes and doubted removals for what no holder checks again, so never by a copy that could not be renewed.</summary>
+    /// <summary>A key's freezes and doubts for what no holder checks again, so never by a copy that could not be renewed.</summary>
     /// <param name="key">The hash of the key's birth record.</param>
-    /// <param name="needsRecall">Refuses a copy from a later start of the grain than the key's last recall: that has lost its doubts.</param>
+    /// <param name="needsRecall">Refuses if the grain has started since the key's recall, and so has lost its doubts.</param>
     public async ValueTask<Outcome<SureFreezes>> SurelyOfAsync(Hash256 key, bool needsRecall)
     {
         var known = await RenewedAsync();
