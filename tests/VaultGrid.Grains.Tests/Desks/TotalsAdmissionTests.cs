@@ -44,6 +44,26 @@ public sealed class TotalsAdmissionTests : PayingDeskTests
     }
 
     [Fact]
+    public async Task Pooling_that_a_new_version_breaks_off_is_repeated_at_once()
+    {
+        await OpenPayingDeskAsync("evm+ecdsa+quorum-total+slow-polls");
+        var (holders, isBrokenOff) = (Desk.Estate.Enclaves, false);
+
+        // A statement that enclaves refuse stands for one of the version before. Only a step of pooling brings two statements.
+        holders[2].Intercept = (kind, answer) =>
+            kind != EnclaveCallKind.Count || isBrokenOff
+                ? answer
+                : new ReadOnlyMemory<byte>([.. answer.Span[..^1], (byte)~answer.Span[^1]]);
+        holders[0].Answered += (kind, bytes) => isBrokenOff |= kind == EnclaveCallKind.Count && bytes > 1500;
+
+        await ApproveAsync(await AskAsync("large", "8"));
+        await World.SleepAsync(10);
+
+        Assert.True(isBrokenOff);
+        Assert.NotNull((await GetAsync("large")).Hash);
+    }
+
+    [Fact]
     public async Task Holders_pool_in_the_background_so_that_the_loss_of_one_costs_little()
     {
         await OpenPayingDeskAsync("evm+total+slow-polls");

@@ -15,6 +15,7 @@ internal sealed class Shortage(CountCourier courier, Hash256 ticket, PoolingLock
     private IReadOnlyList<NodeId> _refusers = [];
     private StatedCounts? _stated;
     private bool _mayFit;
+    private bool _wasBrokenOff;
     private int _retries;
 
     /// <summary>True where a holder has found a total short.</summary>
@@ -85,6 +86,13 @@ internal sealed class Shortage(CountCourier courier, Hash256 ticket, PoolingLock
             var last = pooled is { CanPool: true } ? pooled.StepOf(0, tickets) : null;
             foreach (var one in served.Where(turns.Waiting.Remove))
             {
+                // A refresh that ends meanwhile breaks the pooling off. So can a liar each time, hence it is repeated only once.
+                if (read is { CanPool: true } && last is null && !one._wasBrokenOff)
+                {
+                    (one._wasBrokenOff, one._mayFit) = (true, true);
+                    continue;
+                }
+
                 // With what they have learned, the signers may choose another permit.
                 one._mayFit = last is not null && (last.Grants(one.Ticket) || !ReferenceEquals(pooled, read));
                 one._stated = pooled ?? one._stated;
