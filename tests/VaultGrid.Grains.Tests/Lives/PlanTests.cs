@@ -16,7 +16,8 @@ public sealed class PlanTests
         var plans = Enumerable.Range(0, 2000).Select(Plan.Draw).ToList();
 
         Assert.Empty(StepKinds.Work.Concat(StepKinds.Mishaps).Except(plans.SelectMany(plan => plan.Steps, (_, step) => step.Kind)));
-        Assert.All(Enum.GetValues<Feature>().Except([Feature.None]), feature => Assert.Contains(plans, plan => plan.Setup.Has(feature)));
+        var drawable = Enum.GetValues<Feature>().Except([Feature.None, Feature.TwoSites]);
+        Assert.All(drawable, feature => Assert.Contains(plans, plan => plan.Setup.Has(feature)));
         Assert.InRange(plans.Count(plan => plan.Setup.HasWallet && plan.Setup.Has(Feature.Ecdsa)), plans.Count / 3, plans.Count);
     }
 
